@@ -12,29 +12,30 @@ namespace paxosstore::sim {
 
 class Supervisor {
  public:
-  static constexpr int kRefusalsMax = 5;
+  static constexpr uint32_t kRefusalsMax = 5;
 
   // Reports that the process has stopped. `refused` means that it did so during its start-up.
   // Returns the delay before the next start, or nullopt if the process stays down.
   std::optional<Duration> OnStopped(Instant now, bool refused) {
-    if (now - last_ > kCalm) stops_ = refusals_ = 0;
+    if (now - last_ > kCalm) Reset();
     last_ = now;
     refusals_ = refused ? refusals_ + 1 : 0;
     if (refusals_ > kRefusalsMax) return std::nullopt;
-    const int stops = stops_++;
-    return stops == 0 ? Duration{} : std::min(kFirstPause * (int64_t{1} << (stops - 1)), kPauseMax);
+    const uint32_t stops = stops_++;
+    return stops == 0 ? Duration{}
+                      : kFirstPause * (int64_t{1} << std::min(stops - 1, kDoublingsMax));
   }
   // Forgets all earlier stops, as after a repair by an operator, so the next restart is immediate.
   void Reset() { stops_ = refusals_ = 0; }
 
  private:
   static constexpr Duration kFirstPause = Milliseconds(20);
-  static constexpr Duration kPauseMax = Milliseconds(640);
+  static constexpr uint32_t kDoublingsMax = 5;
   static constexpr Duration kCalm = Seconds(1);
 
   Instant last_;
-  int stops_ = 0;
-  int refusals_ = 0;
+  uint32_t stops_ = 0;
+  uint32_t refusals_ = 0;
 };
 
 }  // namespace paxosstore::sim

@@ -34,6 +34,7 @@ constexpr size_t kFramesShown = 8;
 // What the dying code leaves for RunGuarded.
 struct {
   Death death;
+  Process* process = nullptr;
   int signal = 0;  // 0 if Die was called
   std::array<void*, 32> frames;
   int depth = 0;
@@ -113,6 +114,7 @@ struct Guard {
 
 __attribute__((noinline)) void Escape(int signal) {
   last.signal = signal;
+  last.process = Process::Current();
   last.depth = backtrace(last.frames.data(), static_cast<int>(last.frames.size()));
   Process::LeaveEvent();
   siglongjmp(innermost->target, 1);
@@ -163,6 +165,7 @@ Death Describe() {
   } else if (last.signal != 0) {
     death = {std::string("SIG") + sigabbrev_np(last.signal) + top, sigdescr_np(last.signal)};
   }
+  death.process = last.process;
   for (const std::string& function : stack) death.what += "\n  at " + function;
   return death;
 }
@@ -181,7 +184,7 @@ std::optional<Death> RunGuarded(absl::FunctionRef<void()> code) {
   try {
     if (!Survives(guard, code)) return Describe();
   } catch (const std::exception& error) {
-    return Death{"exception", error.what()};
+    return Death{"exception", error.what(), Process::Current()};
   }
   return std::nullopt;
 }

@@ -10,10 +10,13 @@
 
 namespace paxsim {
 
+class Process;
+
 // Why the guarded code did not return. The fields are those of a Failure.
 struct Death {
   std::string oracle;  // for a signal, its name and the top of the stack: "SIGSEGV in Rollback"
   std::string what;    // one line, and then the stack if it is known
+  Process* process = nullptr;  // the process whose code has died; null for other code
 };
 
 // Calls `code`, and returns nullopt if it returns. If it dies, no more of it runs, not even

@@ -1,5 +1,7 @@
 #include "sim/process/process.h"
 
+#include <cxxabi.h>
+
 #include <list>
 #include <map>
 #include <vector>
@@ -31,8 +33,19 @@ void RequireFiber(const Process& process) {
 
 }  // namespace
 
+// The exceptions that a thread is handling (__cxa_eh_globals in the Itanium C++ ABI). Each fiber
+// needs its own, because it may block inside a catch block.
+struct ExceptionState {
+  void* caught = nullptr;
+  unsigned uncaught = 0;
+  void SwapWithThread() {
+    std::swap(*this, *reinterpret_cast<ExceptionState*>(abi::__cxa_get_globals()));
+  }
+};
+
 struct Process::Task {
   std::unique_ptr<Fiber> fiber;
+  ExceptionState exceptions = {};
   std::list<Task>::iterator position;  // in Life::tasks
   // The condition that the fiber waits for, while no event is scheduled to resume it.
   const absl::FunctionRef<bool()>* condition = nullptr;
@@ -160,7 +173,9 @@ void Process::Sleep(Duration length) {
   Task* const task = life_->current;
   if (length != kForever)
     task->resumption = executor().After(length, [this, task] { Resume(task); });
+  task->exceptions.SwapWithThread();
   task->fiber->Pause();
+  task->exceptions.SwapWithThread();
 }
 
 bool Process::WaitUntil(absl::FunctionRef<bool()> condition, Duration timeout) {

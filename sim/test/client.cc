@@ -25,10 +25,10 @@ void Client::Perform(uint64_t number, absl::FunctionRef<void(Client&)> operation
 }
 
 void Client::Visit(Node& node, absl::FunctionRef<void()> work) {
-  if (!node.serves()) {
-    Refused();
-    return;
-  }
+  // A request may have had an effect as soon as one of its attempts has reached a node.
+  refused_ = !node.serves() && !attempted_;
+  if (!node.serves()) return;
+  attempted_ = true;
   TracedOperation::Attempt attempt;
   attempt.sent = simulation_->moment();
   attempt.node = node.id();
@@ -45,6 +45,7 @@ void Client::Visit(Node& node, absl::FunctionRef<void()> work) {
 }
 
 void Client::OnCallEnded(NodeId to, Moment sent, const Envelope& request) {
+  attempted_ = true;
   if (traced() == nullptr) return;
   const auto answered =
       request.reply.has_value() ? std::optional(simulation_->moment()) : std::nullopt;
@@ -53,7 +54,7 @@ void Client::OnCallEnded(NodeId to, Moment sent, const Envelope& request) {
 
 void Client::BeginRequest(std::string command) {
   ++totals_->begun;
-  refused_ = false;
+  refused_ = attempted_ = false;
   request_began_ = simulation_->now();
   if (simulation_->tracing()) simulation_->Trace(name() + " begins " + command);
   if (trace_ == nullptr) return;

@@ -53,7 +53,8 @@ class Client final : public Node {
   // Runs `work` on a fiber of `node`, without using the network, and blocks until it has returned.
   // This is the way to use an embedded library. Returns the result of `work` as a std::optional
   // (for void, a bool), which is empty if the node's process ends first, or does not serve. In the
-  // last case `work` is not called, and the current request counts as refused.
+  // last case `work` is not called, and the current request counts as refused unless it has other
+  // attempts. If `work` itself returns a std::optional, the two are merged.
   template <typename Function>
   auto RunOn(Node& node, Function work) {
     if constexpr (std::is_void_v<decltype(work())>) {
@@ -102,6 +103,7 @@ class Client final : public Node {
   uint64_t number_ = 0;
   RandomStream choices_ = RandomStream::Calm();
   bool busy_ = false, refused_ = false;
+  bool attempted_ = false;  // whether the current request has been passed to a node
   Instant request_began_;
   std::optional<size_t> traced_;
 };

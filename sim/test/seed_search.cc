@@ -79,6 +79,10 @@ std::string SearchSeeds(const TestCase& test) {
       if (seed != first) continue;
       if (std::string difference = CheckRepeats(test, seed, result); !difference.empty())
         return difference;
+    } else if (result.failure->oracle == kRunHung) {
+      // Each further run of this seed would take the whole time limit again.
+      return absl::StrFormat("seed %d fails with %s\n%s", seed, TextOf(*result.failure),
+                             ReplayCommands(test, seed));
     } else if (expected.empty()) {
       return CheckRepeats(test, seed, result) + Report(test, seed, *result.failure);
     } else if (TextOf(*result.failure).find(expected) != std::string::npos) {

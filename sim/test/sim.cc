@@ -87,7 +87,11 @@ Sim::Sim(uint64_t seed, Options options, Plan plan, RunSettings settings)
   for (uint32_t i = 0; i < plan_.variation; ++i) queue_.AddActor("unused");
 }
 
-Sim::~Sim() { newest_sim = previous_; }
+Sim::~Sim() {
+  network_.set_on_send(
+      nullptr);  // The machines close their streams while others are already destroyed.
+  newest_sim = previous_;
+}
 
 Sim* Sim::Current() { return newest_sim; }
 
@@ -179,6 +183,7 @@ void Sim::Begin() {
   if (running_ != nullptr) return;
   if (nodes().empty()) Die("misuse", "the run has no nodes; call Sim::Nodes first");
   running_ = std::make_unique<Running>();
+  running_->calm_time = plan_.operations.has_value() ? plan_.calm_time : options_.calm_time;
   const PlanFrame frame{Instant() + kFaultsBegin, Instant() + description_->fault_time,
                         static_cast<uint32_t>(nodes().size()), normal_link()};
   FaultPlan faults = plan_.faults.has_value()
@@ -230,20 +235,20 @@ bool Sim::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
   for (const auto& machine : machines_) machine->WakeFibers();
   while (const std::optional<Death> death = RunGuarded([&] {
            reached = Simulation::RunUntil(outside_nodes, stop - now());
-           if (!reached) RunTo(stop);
+           if (!reached) Simulation::RunTo(stop);
          })) {
     Process::LeaveEvent();
-    const auto dead = std::ranges::find(machines_, queue_.NameOf(queue_.running()), &Node::name);
-    const bool is_node = dead != machines_.end() && (*dead)->id().value() <= nodes().size();
-    Fail(death->oracle, (dead == machines_.end() ? "" : (*dead)->name() + ": ") + death->what);
+    Process* const dead = death->process;
+    Fail(death->oracle, (dead == nullptr ? "" : dead->name() + ": ") + death->what);
     // Only a node can be restarted after a known failure.
-    if (judge_.failed() || !is_node || death->oracle == kRunHung) EndRun();
-    (*dead)->Exit(death->oracle);
+    if (judge_.failed() || dead == nullptr || dead->id().value() > nodes().size() ||
+        death->oracle == kRunHung)
+      EndRun();
+    dead->Exit(death->oracle);
   }
   Process::LeaveEvent();
   if (judge_.failed()) EndRun();
   if (reached || stop == end) return reached;
-  CheckAtTheEnd();
   EndRun();
 }
 
@@ -254,9 +259,12 @@ void Sim::Do(Client& client, std::function<void(Client&)> operation) {
     client.Perform(number, operation);
     *done = true;
   });
-  if (RunUntil([&] { return *done; }, Seconds(60))) return;
-  Fail("operations end", "an operation of " + client.name() + " has not ended after a minute");
-  EndRun();
+  if (!RunUntil([&] { return *done; }, Seconds(60))) {
+    Fail("operations end", "an operation of " + client.name() + " has not ended after a minute");
+    EndRun();
+  }
+  if (finished_) CheckHistories();  // Run has checked them without this operation.
+  if (judge_.failed()) EndRun();
 }
 
 void Sim::Inject(const Fault& fault) {
@@ -267,9 +275,10 @@ void Sim::Inject(const Fault& fault) {
 void Sim::RunCalmPhase() {
   const Instant healed = now();
   const bool is_listed = plan_.operations.has_value();
-  running_->calm_time = is_listed ? plan_.calm_time : options_.calm_time + kRecoveryMax;
-  RunFor(is_listed ? plan_.calm_time : options_.calm_time);
+  RunFor(running_->calm_time);
   if (is_listed) return;
+  running_->calm_time =
+      options_.calm_time + kRecoveryMax;  // The run may fail during the next wait.
   const bool must_progress = options_.require_progress && !description_->workloads.empty();
   if (must_progress && !RunUntil([&] { return totals_.newest_answered >= healed; }, kRecoveryMax)) {
     if (totals_.answered > 0)
@@ -314,7 +323,7 @@ void Sim::Run() {
         Fail(oracle.name, std::move(violation));
     }
   });
-  CheckAtTheEnd();
+  CheckHistories();
   if (judge_.failed()) EndRun();
   finished_ = true;
 }
@@ -324,12 +333,13 @@ void Sim::RunCheck(absl::FunctionRef<void()> check) {
   if (const std::optional<Death> death = RunGuarded(check)) Fail(death->oracle, death->what);
 }
 
-void Sim::CheckAtTheEnd() {
+void Sim::CheckHistories() {
   for (const auto& history : histories_)
     RunCheck([&] { history->Check(judge_, settings_.recording); });
 }
 
 void Sim::EndRun() {
+  CheckHistories();
   const std::optional<Failure>& failure = judge_.failure();
   throw RunEnded(failure.has_value() ? failure->oracle + ": " + failure->what
                                      : "the run has been stopped");

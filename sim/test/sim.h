@@ -93,7 +93,7 @@ class Sim final : public Simulation {
   // Returns the T of the node's running process, or null while the node is down or starting.
   template <typename T>
   T* Find(NodeId id) {
-    return node(id).Find<T>();
+    return node(id).serves() ? node(id).Find<T>() : nullptr;
   }
   // Adds `count` clients. Each calls `operation` again and again on a fiber, with a random pause
   // before each call whose mean is `think`. Shrinking removes single calls.
@@ -144,6 +144,7 @@ class Sim final : public Simulation {
   void RunFor(Duration length) {
     RunUntil([] { return false; }, length);
   }
+  void RunTo(Instant deadline) { RunFor(deadline - now()); }
   // Runs until `condition` is true. Returns false if that takes longer than `limit`.
   bool RunUntil(absl::FunctionRef<bool()> condition, Duration limit);
   // Runs until `client` has performed `operation`. Fails the run if that takes more than a minute.
@@ -175,7 +176,7 @@ class Sim final : public Simulation {
   void Begin();
   void RunClient(Client& client, const std::function<void(Client&)>& operation, Duration think);
   void RunCalmPhase();
-  void CheckAtTheEnd();
+  void CheckHistories();
   // Runs `check`, and fails the run if it dies.
   void RunCheck(absl::FunctionRef<void()> check);
   [[noreturn]] void EndRun();

@@ -26,6 +26,10 @@ TestOutcome TestCase::ExecuteHere(uint64_t seed, RunSettings settings) const {
       body_(sim);
       if (!sim.finished()) sim.Fail("misuse", "the test has not called sim.Run()");
     } catch (const RunEnded&) {
+    } catch (const std::exception&) {
+      throw;
+    } catch (...) {
+      sim.Fail("exception", "something other than a std::exception was thrown");
     }
   });
   if (death.has_value()) sim.Fail(death->oracle, death->what);

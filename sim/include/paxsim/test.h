@@ -15,9 +15,12 @@
 #include <gtest/gtest.h>
 #include <paxsim/check.h>
 
+#include <exception>
+#include <optional>
 #include <string>
 #include <utility>
 
+#include "sim/process/guard.h"
 #include "sim/test/registry.h"
 #include "sim/test/seed_search.h"
 
@@ -45,7 +48,19 @@ class AssertionsFailRun final : public ::testing::ScopedFakeTestPartResultReport
 inline Body WithAssertions(Body body) {
   return [body = std::move(body)](Sim& sim) {
     AssertionsFailRun assertions(&sim);
-    body(sim);
+    // A long jump out of this function would leave the reporter installed.
+    std::exception_ptr thrown;
+    const std::optional<Death> death = RunGuarded([&] {
+      try {
+        body(sim);
+      } catch (...) {
+        thrown = std::current_exception();
+      }
+    });
+    if (thrown != nullptr) std::rethrow_exception(thrown);
+    if (!death.has_value()) return;
+    sim.Fail(death->oracle, death->what);
+    throw RunEnded(death->oracle);
   };
 }
 

@@ -117,5 +117,15 @@ TEST(Failures, MisuseIsExplained) {
               HasSubstr("has the type bool, but Call expects int"));
 }
 
+TEST(Failures, ADeathOutsideTheNodesIsNotBlamedOnOne) {
+  EXPECT_EQ(FailureOf([](Sim& sim) {
+              sim.Nodes(1, [](Node&) {});
+              sim.Always("throws", []() -> bool { throw std::runtime_error("oh"); });
+              sim.Run();
+            }),
+            "exception: oh");
+  EXPECT_THAT(FailureOf(OneNode([](Node&) { throw 1; })), StartsWith("exception: something other"));
+}
+
 }  // namespace
 }  // namespace paxsim

@@ -44,5 +44,30 @@ TEST(History, OnlyAnUnknownWriteMayOrMayNotTakeEffect) {
   EXPECT_EQ(WriteAndRead(refused, 0), "");
 }
 
+TEST(History, AnOperationAfterTheRunIsCheckedToo) {
+  EXPECT_THAT(FailureOf([](Sim& sim) {
+                sim.Nodes(1, [](Node&) {});
+                auto& history = sim.Linearizable<Register>();
+                sim.Run();
+                sim.Do(sim.AddClient(),
+                       [&](Client& client) { history.Record(client, {}, [] { return 7; }); });
+              }),
+              testing::StartsWith("linearizability"));
+}
+
+TEST(History, AKnownDeathOfAClientDoesNotHideAViolation) {
+  EXPECT_THAT(FailureOf(
+                  [](Sim& sim) {
+                    sim.Nodes(1, [](Node&) {});
+                    sim.Clients(1, [&history = sim.Linearizable<Register>()](Client& client) {
+                      history.Record(client, {}, [] { return 7; });
+                      throw std::runtime_error("known");
+                    });
+                    sim.Run();
+                  },
+                  {.continue_past = {"known"}}),
+              testing::StartsWith("linearizability"));
+}
+
 }  // namespace
 }  // namespace paxsim

@@ -49,8 +49,16 @@ TEST(Node, RunOnTellsARefusalFromACrash) {
     EXPECT_FALSE(client.refused());
     client.Record("down", [&] { return client.RunOn(node, [] { return 1; }); });
     EXPECT_TRUE(client.refused());
+    sim.Start(n1);
+    client.Sleep(Seconds(1));
+    client.Record("retried", [&] {
+      client.RunOn(node, [] {});
+      sim.Crash(n1);
+      return client.RunOn(node, [] { return 1; });
+    });
+    EXPECT_FALSE(client.refused());
   });
-  EXPECT_EQ(sim.Result().unknown, 1u);
+  EXPECT_EQ(sim.Result().unknown, 2u);
   EXPECT_EQ(sim.Result().not_done, 1u);
 }
 

@@ -119,5 +119,38 @@ TEST(Process, StreamsEndWithAKilledProcess) {
   EXPECT_THAT(read, testing::ElementsAre("x", ""));
 }
 
+TEST(Process, AFiberMayBlockWhileItHandlesAnException) {
+  std::vector<std::string> caught;
+  Sim sim(1);
+  sim.Nodes(2, [&](Node& node) {
+    try {
+      throw std::runtime_error(node.name());
+    } catch (...) {
+      node.Sleep(Seconds(node.id().value()));
+      try {
+        throw;
+      } catch (const std::exception& error) {
+        caught.emplace_back(error.what());
+      }
+    }
+  });
+  sim.Run();
+  EXPECT_THAT(caught, testing::ElementsAre("n1", "n2"));
+}
+
+TEST(Process, ATracedRunMayEndWithOpenStreams) {
+  RunSettings settings;
+  settings.trace = [](const std::string&) {};
+  const TestCase test("test", [](Sim& sim) {
+    sim.Nodes(2, [](Node& node) {
+      node.Keep(*node.streams().Listen(80));
+      node.streams().Connect(NodeId(3 - node.id().value()), 80,
+                             [&node](auto stream) { node.Keep(*std::move(stream)); });
+    });
+    sim.Run();
+  });
+  EXPECT_FALSE(test.Run(1, settings).failure.has_value());
+}
+
 }  // namespace
 }  // namespace paxsim
