@@ -115,8 +115,9 @@ void ReportBuilder::AddHonest(const reports::RunRecord& run) {
   }
   if (!run.failure.has_value()) return;
   const std::string signature = sim::SignatureOf(*run.failure);
-  groups_[signature].signature = signature;
-  groups_[signature].runs.push_back(run);
+  auto& group = groups_[signature + (header_.catalogue.cases_differ ? run.scenario : "")];
+  group.signature = signature;
+  group.runs.push_back(run);
 }
 
 void ReportBuilder::AddShard(uint32_t index, uint64_t wall_ms, bool ended) {

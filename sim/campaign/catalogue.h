@@ -51,6 +51,9 @@ struct Catalogue {
   std::vector<Counter> counters;
   std::vector<std::string> latencies;  // the keys of RunResult::latencies
   std::vector<Bug> canaries;
+  // Whether the cases test different code, so that equal signatures in two of them may be different
+  // bugs.
+  bool cases_differ = false;
 };
 
 // Returns a catalogue of `rare_branches` and of those `kinds` that start a fault.

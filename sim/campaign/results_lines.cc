@@ -53,6 +53,7 @@ Json CatalogueJson(const sim::Catalogue& catalogue) {
           {"rare_branches", branches},
           {"counters", counters},
           {"latencies", catalogue.latencies},
+          {"cases_differ", catalogue.cases_differ},
           {"canaries", bugs}};
 }
 
@@ -66,6 +67,7 @@ sim::Catalogue CatalogueFrom(const Json& json) {
     catalogue.counters.push_back({c.at(0), c.at(1), c.at(2), c.at(3)});
   }
   json.at("latencies").get_to(catalogue.latencies);
+  json.at("cases_differ").get_to(catalogue.cases_differ);
   for (const Json& b : json.at("canaries")) {
     catalogue.canaries.push_back({b.at(0), b.at(1), b.at(2)});
   }

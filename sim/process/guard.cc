@@ -30,6 +30,7 @@ namespace {
 
 constexpr int kSignals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, SIGALRM};
 constexpr size_t kFramesShown = 8;
+constexpr char kGuardFrame[] = "Survives";
 
 // What the dying code leaves for RunGuarded.
 struct {
@@ -121,7 +122,8 @@ __attribute__((noinline)) void Escape(int signal) {
 }
 
 // Returns the name of the function that contains `address`, or "" for those of the C and C++
-// runtime libraries and of this library, which do not tell one bug from another.
+// runtime libraries and of this library, which do not tell one bug from another. Returns
+// kGuardFrame for the function that has set the guard.
 std::string FunctionAt(void* address) {
   Dl_info module{};
   dladdr(address, &module);
@@ -136,8 +138,10 @@ std::string FunctionAt(void* address) {
                            static_cast<char*>(address) - static_cast<char*>(module.dli_fbase));
   }
   std::string_view name = buffer;
-  for (const char* own : {"paxsim::", "paxsim_assertion_failed",
-                          "paxosstore::", "absl::", "boost::", "std::", "__", "make_fcontext"}) {
+  if (name.starts_with("paxsim::") && name.find(kGuardFrame) != name.npos) return kGuardFrame;
+  for (const char* own :
+       {"paxsim::", "_ZN6paxsim", "_ZNSt", "_ZN4absl", "_ZN5boost", "paxsim_assertion_failed",
+        "paxosstore::", "absl::", "boost::", "std::", "__", "make_fcontext"}) {
     if (name.starts_with(own)) return "";
   }
   if (name.ends_with("()")) name.remove_suffix(2);
@@ -153,6 +157,7 @@ Death Describe() {
     const bool is_exact = last.signal != 0 && i == 2;
     std::string function =
         FunctionAt(static_cast<char*>(last.frames[static_cast<size_t>(i)]) - (is_exact ? 0 : 1));
+    if (function == kGuardFrame) break;  // The callers depend on the command that runs the seed.
     if (!function.empty()) stack.push_back(std::move(function));
   }
   Death death = std::move(last.death);

@@ -16,6 +16,7 @@
 
 #include "absl/status/status.h"
 #include "sim/network/described_payload.h"
+#include "sim/process/guard.h"
 #include "sim/process/process.h"
 #include "sim/process/show.h"
 #include "sim/trace/trace.h"
@@ -61,6 +62,9 @@ class Node : public Process {
   template <typename Message, typename Function>
   void On(Function handler) {
     SetHandler(typeid(Message), [handler](NodeId from, const Letter& letter) mutable {
+      if (letter->is_call)
+        Die("misuse",
+            "the handler of the call " + letter->text() + " cannot reply; use Serve instead of On");
       handler(from, std::any_cast<const Message&>(letter->body));
     });
   }
@@ -114,6 +118,8 @@ class Node : public Process {
  protected:
   void StartProcess() override;
   void StopProcess() override;
+  // Also notes in the trace what the power cut does to each file.
+  void Crash() override;
   // Called when a call that began at `sent` has been answered or has timed out.
   virtual void OnCallEnded(NodeId /*to*/, Moment /*sent*/, const Envelope& /*request*/) {}
 

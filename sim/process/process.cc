@@ -218,6 +218,16 @@ RandomStream Process::Draw(const char* purpose) {
       named, kernel_->moments[named.number].Next(actor_.value(), simulation_->now()), actor_);
 }
 
+void Mutex::lock() {
+  Process* const process = Process::Current();
+  if (process == nullptr) Die("misuse", "a Mutex was locked outside a process");
+  if (holder_ != nullptr && holder_ == process->fiber_id())
+    Die("misuse", "a fiber locks a Mutex that it already holds");
+  const uint64_t ticket = next_++;
+  if (ticket != serving_) process->WaitUntil([&] { return ticket == serving_; });
+  holder_ = process->fiber_id();
+}
+
 void Process::KeepAs(std::type_index type, void* object) {
   life_->objects.emplace_back(type, object);
 }

@@ -89,6 +89,9 @@ class Process : protected Host {
   // often. On a fiber, this function does not return.
   void Exit(const std::string& why);
 
+  // Reports an action of this process that can trigger a fault; see CrashesAt.
+  void Reach(Milestone milestone) { simulation_->Reach(node_, milestone); }
+
   // Returns random numbers for `purpose`, which must be a string literal. The draws of one purpose
   // do not change those of another.
   RandomStream Draw(const char* purpose);
@@ -151,14 +154,12 @@ class Process : protected Host {
 // loop.
 class Mutex {
  public:
-  void lock() {
-    const uint64_t ticket = next_++;
-    if (ticket != serving_) Process::Current()->WaitUntil([&] { return ticket == serving_; });
-  }
-  void unlock() { ++serving_; }
+  void lock();
+  void unlock() { ++serving_, holder_ = nullptr; }
 
  private:
   uint64_t next_ = 0, serving_ = 0;
+  const void* holder_ = nullptr;  // the fiber that holds the lock
 };
 
 }  // namespace paxsim

@@ -37,7 +37,7 @@ void CatchAssertions(Sim& sim, absl::FunctionRef<void()> code) {
   }
 }
 
-void CheckRun(uint64_t seed, const FaultPlan& faults, const Body& body, const Options& options) {
+void CheckRun(uint64_t seed, const FaultPlan& faults, const SimBody& body, const Options& options) {
   Duration fault_time = Seconds(10);
   for (const Fault& fault : faults)
     fault_time = std::max(fault_time, fault.at + fault.lasts - Instant());

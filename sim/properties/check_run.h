@@ -17,7 +17,7 @@ namespace paxsim {
 //
 // `faults` replaces the random faults of Sim::Faults. The first phase lasts for 10 s, or until the
 // last fault ends if that is later, unless `body` sets its length with Sim::Faults.
-void CheckRun(uint64_t seed, const FaultPlan& faults, const Body& body,
+void CheckRun(uint64_t seed, const FaultPlan& faults, const SimBody& body,
               const Options& options = {});
 
 // Calls `code`, and turns a failed RC_ASSERT in it into a failure of the run. RapidCheck's

@@ -49,7 +49,7 @@ class ClientCommand : public SimCommand<Model> {
 // and oracles, runs the commands, and ends with Sim::Run. The first command begins while the nodes
 // start.
 template <typename Model, typename Generate>
-void CheckCommands(const Model& initial, Generate generate, const Body& describe,
+void CheckCommands(const Model& initial, Generate generate, const SimBody& describe,
                    const Options& options = {}) {
   const uint64_t seed = *AnySeed().as("seed");
   const auto commands = *rc::state::gen::commands(initial, std::move(generate)).as("commands");

@@ -80,7 +80,7 @@ void Client::EndRequest(std::optional<std::string> reply) {
   }
   if (simulation_->tracing())
     simulation_->Trace(name() + (reply      ? " gets " + *reply
-                                 : refused_ ? " is refused"
+                                 : refused_ ? " is refused (not done)"
                                             : " gets no answer"));
   if (traced() == nullptr) return;
   traced()->ended = simulation_->moment();

@@ -35,6 +35,7 @@ class HistoryBase : protected Steps {
   // Fails the run if the history is not linearizable, or too hard to decide. Marks the operations
   // that show a violation in `trace`, which may be null.
   void Check(Judge& judge, Trace* trace);
+  bool empty() const { return entries_.empty(); }
 
  protected:
   // Starts the record of an operation of `client`, and returns its number.

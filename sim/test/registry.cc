@@ -18,7 +18,7 @@ std::map<std::string, std::shared_ptr<const TestCase>>& Tests() {
 
 }  // namespace
 
-const TestCase& RegisterTest(std::string name, Body body, Options options) {
+const TestCase& RegisterTest(std::string name, SimBody body, Options options) {
   return *(Tests()[name] = std::make_shared<TestCase>(name, std::move(body), std::move(options)));
 }
 

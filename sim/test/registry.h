@@ -12,7 +12,7 @@
 namespace paxsim {
 
 // Adds a test under a name such as "Suite.Name", and returns it. PAXSIM_TEST calls this.
-const TestCase& RegisterTest(std::string name, Body body, Options options);
+const TestCase& RegisterTest(std::string name, SimBody body, Options options);
 
 class RegisteredTests final : public Subject {
  public:

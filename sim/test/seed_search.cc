@@ -8,22 +8,20 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
 #include "core/base/shell_quoted.h"
-#include "sim/process/guard.h"
 #include "sim/shrink/shrink.h"
 
 namespace paxsim {
 namespace {
 
 constexpr uint64_t kShrinkRunsMax = 500;
+constexpr uint64_t kRunsToJudgeMilestone = 10;
 
 std::string command_program;
 
-uint64_t NumberFromEnvironment(const char* name, uint64_t otherwise) {
+// Returns false if the environment variable is set but is not a number.
+bool ReadVariable(const char* name, uint64_t* number) {
   const char* const text = std::getenv(name);
-  uint64_t number = otherwise;
-  if (text != nullptr && !absl::SimpleAtoi(text, &number))
-    Die(name, std::string(text) + " is not a number");
-  return number;
+  return text == nullptr || absl::SimpleAtoi(text, number);
 }
 
 std::string TextOf(const Failure& failure) { return failure.oracle + ": " + failure.what; }
@@ -54,8 +52,8 @@ std::string Report(const TestCase& test, uint64_t seed, const Failure& failure) 
 // Returns "" if `first`, which is the result of `seed`, comes out again in a second run.
 std::string CheckRepeats(const TestCase& test, uint64_t seed, const RunResult& first) {
   const RunResult second = test.Run(seed, {});
-  if (second.trace_hash == first.trace_hash &&
-      TextOf(second.failure.value_or(Failure())) == TextOf(first.failure.value_or(Failure())))
+  if (second.trace_hash == first.trace_hash && SignatureOf(second.failure.value_or(Failure())) ==
+                                                   SignatureOf(first.failure.value_or(Failure())))
     return "";
   return absl::StrFormat(
       "seed %d is not deterministic: two runs differ, with the trace hashes %016x and %016x. Does "
@@ -69,12 +67,16 @@ std::string CheckRepeats(const TestCase& test, uint64_t seed, const RunResult& f
 void SetCommandProgram(std::string program) { command_program = std::move(program); }
 
 std::string SearchSeeds(const TestCase& test) {
-  const uint64_t first = NumberFromEnvironment("PAXSIM_FIRST_SEED", test.options.first_seed);
-  const uint64_t count = NumberFromEnvironment("PAXSIM_SEEDS", test.options.seeds);
+  uint64_t first = test.options.first_seed, count = test.options.seeds;
+  if (!ReadVariable("PAXSIM_FIRST_SEED", &first)) return "PAXSIM_FIRST_SEED is not a number";
+  if (!ReadVariable("PAXSIM_SEEDS", &count)) return "PAXSIM_SEEDS is not a number";
+  Counts armed,
+      fired;  // the runs that have had each kind of aimed fault, and those in which it happened
   const std::string& expected = test.options.expect_failure;
   std::string other;  // the first failure that is not the expected one
   for (uint64_t seed = first; seed - first < count; ++seed) {
     const RunResult result = test.Run(seed, {});
+    for (const auto& [text, happened] : result.conditions) ++armed[text], fired[text] += happened;
     if (!result.failure.has_value()) {
       if (seed != first) continue;
       if (std::string difference = CheckRepeats(test, seed, result); !difference.empty())
@@ -92,6 +94,11 @@ std::string SearchSeeds(const TestCase& test) {
     } else if (other.empty()) {
       other = absl::StrFormat("; seed %d fails with %s", seed, TextOf(*result.failure));
     }
+  }
+  for (const auto& [text, runs] : armed) {
+    if (runs >= kRunsToJudgeMilestone && fired[text] == 0)
+      return absl::StrFormat("%s has not happened in any of %d runs; does the node call Reach?",
+                             text, runs);
   }
   return expected.empty()
              ? ""

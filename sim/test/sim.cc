@@ -66,6 +66,7 @@ struct Sim::Running {
   std::map<uint32_t, uint64_t> operations_done;  // the number of calls of Do for each client
   Duration calm_time;
   bool clients_stopped = false;
+  std::string_view oracle;  // the name of the oracle that is being evaluated
 };
 
 Sim::Sim(uint64_t seed, Options options, Plan plan, RunSettings settings)
@@ -103,6 +104,8 @@ Sim::Description& Sim::Describe(const char* what) {
 
 std::vector<NodeId> Sim::AddNodes(uint32_t count, std::function<void(Node&)> main) {
   Describe("Nodes");
+  if (machines_.size() > nodes().size())
+    Die("misuse", "Sim::Nodes must be called before clients are added");
   std::vector<NodeId> ids;
   for (uint32_t i = 0; i < count; ++i) {
     const NodeId id = ids.emplace_back(AddNode());
@@ -156,7 +159,12 @@ void Sim::RunClient(Client& client, const std::function<void(Client&)>& operatio
   }
 }
 
-void Sim::Faults(std::vector<FaultFamily> families, Duration time, FaultLimits limits) {
+void Sim::AddFaults(std::vector<FaultFamily> families, bool is_swarm, Duration time,
+                    FaultLimits limits) {
+  for (FaultFamily& family : families) {
+    if (!family.rate.on()) family.rate.every = kDefaultFaultRate.every;
+  }
+  if (is_swarm) families = DrawSwarmOf(std::move(families), seed_);
   Description& description = Describe("Faults");
   description.families.insert(description.families.end(), families.begin(), families.end());
   description.fault_time = time;
@@ -168,28 +176,38 @@ void Sim::OnFault(FaultKind kind, std::function<void(const Fault&)> handler) {
 }
 
 void Sim::Always(std::string name, Predicate condition) {
-  description_->always.push_back({std::move(name), std::move(condition)});
+  Describe("Always").always.push_back({std::move(name), std::move(condition)});
 }
 
 void Sim::AfterHealing(std::string name, Duration limit, Predicate condition) {
-  description_->after_healing.push_back({std::move(name), std::move(condition), limit});
+  Describe("AfterHealing").after_healing.push_back({std::move(name), std::move(condition), limit});
 }
 
 void Sim::Finally(std::string name, Predicate condition) {
-  description_->finally.push_back({std::move(name), std::move(condition)});
+  Describe("Finally").finally.push_back({std::move(name), std::move(condition)});
 }
 
 void Sim::Begin() {
   if (running_ != nullptr) return;
   if (nodes().empty()) Die("misuse", "the run has no nodes; call Sim::Nodes first");
-  running_ = std::make_unique<Running>();
-  running_->calm_time = plan_.operations.has_value() ? plan_.calm_time : options_.calm_time;
+
   const PlanFrame frame{Instant() + kFaultsBegin, Instant() + description_->fault_time,
                         static_cast<uint32_t>(nodes().size()), normal_link()};
   FaultPlan faults = plan_.faults.has_value()
                          ? *plan_.faults
                          : DrawFamilies(seed_, description_->families, description_->limits, frame);
   SortPlan(faults);
+  for (const Fault& fault : faults) {
+    if (std::ranges::count(BuiltInFaultKinds(), fault.kind) +
+            std::ranges::count(description_->handlers, fault.kind,
+                               [](const auto& handler) { return handler.first; }) ==
+        0) {
+      Die("misuse", "the fault \"" + std::string(fault.kind.name()) +
+                        "\" has no handler; register one with Sim::OnFault");
+    }
+  }
+  running_ = std::make_unique<Running>();
+  running_->calm_time = plan_.operations.has_value() ? plan_.calm_time : options_.calm_time;
   Injector& injector = running_->injector.emplace(this, std::move(faults));
   for (const auto& [kind, handler] : description_->handlers) injector.Handle(kind, handler);
   if (settings_.recording != nullptr) {
@@ -211,7 +229,7 @@ void Sim::OnEventEnded() {
   Process::LeaveEvent();
   for (const auto& machine : machines_) machine->WakeFibers();
   for (const Oracle& oracle : description_->always) {
-    if (std::string violation = oracle.condition(); !violation.empty())
+    if (std::string violation = Evaluate(oracle); !violation.empty())
       Fail(oracle.name, std::move(violation));
   }
   if (queue_.dispatched() > kEventsMax)
@@ -239,7 +257,7 @@ bool Sim::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
          })) {
     Process::LeaveEvent();
     Process* const dead = death->process;
-    Fail(death->oracle, (dead == nullptr ? "" : dead->name() + ": ") + death->what);
+    Blame(*death);
     // Only a node can be restarted after a known failure.
     if (judge_.failed() || dead == nullptr || dead->id().value() > nodes().size() ||
         death->oracle == kRunHung)
@@ -280,6 +298,11 @@ void Sim::RunCalmPhase() {
   running_->calm_time =
       options_.calm_time + kRecoveryMax;  // The run may fail during the next wait.
   const bool must_progress = options_.require_progress && !description_->workloads.empty();
+  if (must_progress && totals_.answered > 0 && !histories_.empty() &&
+      std::ranges::all_of(histories_, &HistoryBase::empty)) {
+    Fail("misuse", "no history has any operation; make the requests through History::Record");
+    EndRun();
+  }
   if (must_progress && !RunUntil([&] { return totals_.newest_answered >= healed; }, kRecoveryMax)) {
     if (totals_.answered > 0)
       Fail(kProgressAfterHealing, "no operation was acknowledged in the " +
@@ -313,13 +336,13 @@ void Sim::Run() {
   const Instant stopped = now();
   for (const Oracle& oracle : description_->after_healing) {
     std::string violation;
-    if (!RunUntil([&] { return (violation = oracle.condition()).empty(); },
+    if (!RunUntil([&] { return (violation = Evaluate(oracle)).empty(); },
                   std::max(stopped + oracle.limit - now(), Duration())))
       Fail(oracle.name, violation);
   }
   RunCheck([&] {
     for (const Oracle& oracle : description_->finally) {
-      if (std::string violation = oracle.condition(); !violation.empty())
+      if (std::string violation = Evaluate(oracle); !violation.empty())
         Fail(oracle.name, std::move(violation));
     }
   });
@@ -328,9 +351,23 @@ void Sim::Run() {
   finished_ = true;
 }
 
+std::string Sim::Evaluate(const Oracle& oracle) {
+  running_->oracle = oracle.name;
+  std::string violation = oracle.condition();
+  running_->oracle = {};
+  return violation;
+}
+
+void Sim::Blame(const Death& death) {
+  const std::string oracle(std::exchange(running_->oracle, {}));
+  std::string place = oracle.empty() ? "" : "in the oracle \"" + oracle + "\": ";
+  if (death.process != nullptr) place = death.process->name() + ": ";
+  Fail(death.oracle, place + death.what);
+}
+
 void Sim::RunCheck(absl::FunctionRef<void()> check) {
   if (judge_.failed()) return;
-  if (const std::optional<Death> death = RunGuarded(check)) Fail(death->oracle, death->what);
+  if (const std::optional<Death> death = RunGuarded(check)) Blame(*death);
 }
 
 void Sim::CheckHistories() {
@@ -358,6 +395,21 @@ RunResult Sim::Result() {
   if (running_ != nullptr) result.faults = running_->injector->counts();
   for (const FaultKind kind : BuiltInFaultKinds()) {
     if (!Injects(kind)) result.faults.erase(std::string(kind.name()));
+  }
+  if (running_ != nullptr && !plan_.faults.has_value()) {
+    // A milestone that no run ever reaches is probably never reported.
+    std::map<std::string, int> fired;
+    const auto add = [&fired](const FaultPlan& faults, int each) {
+      for (const Fault& fault : faults) {
+        if (fault.when.on())
+          fired["a fault when a node " + std::string(fault.when.milestone.name())] += each;
+      }
+    };
+    add(running_->injector->plan(), 1);
+    add(running_->injector->NeverFired(), -1);
+    for (const auto& [text, count] : fired) {
+      if (count > 0 || finished_) result.conditions[text] = count > 0;
+    }
   }
   result.sometimes = sometimes_.counts();
   result.counters = counters_;

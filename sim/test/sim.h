@@ -25,6 +25,7 @@
 #include "sim/faults/families.h"
 #include "sim/faults/injector.h"
 #include "sim/kernel/buggify.h"
+#include "sim/process/guard.h"
 #include "sim/run/run_result.h"
 #include "sim/test/history.h"
 #include "sim/test/options.h"
@@ -105,12 +106,15 @@ class Sim final : public Simulation {
 
   // --- Faults ---
 
-  // Makes the first phase last for `time` (otherwise 10 s), with random faults of these families.
+  // Makes the first phase last for `time` (otherwise 10 s), with random faults of these families. A
+  // rate that leaves FaultRate::every out has that of kDefaultFaultRate.
   void Faults(std::vector<FaultFamily> families, Duration time = Seconds(10),
-              FaultLimits limits = {});
+              FaultLimits limits = {}) {
+    AddFaults(std::move(families), /*is_swarm=*/false, time, limits);
+  }
   void Faults(const std::same_as<Swarm> auto& swarm, Duration time = Seconds(10),
               FaultLimits limits = {}) {
-    Faults(DrawSwarmOf(swarm, seed_), time, limits);
+    AddFaults(swarm, /*is_swarm=*/true, time, limits);
   }
   // Makes `handler` carry out the faults of a kind that the test defines; see FaultsOfKind. The
   // handler runs between the events of the nodes. It can give a node work with Process::Spawn.
@@ -149,6 +153,12 @@ class Sim final : public Simulation {
   bool RunUntil(absl::FunctionRef<bool()> condition, Duration limit);
   // Runs until `client` has performed `operation`. Fails the run if that takes more than a minute.
   void Do(Client& client, std::function<void(Client&)> operation);
+  // These are the functions of Simulation, except that they begin the run first.
+  void Crash(NodeId id) { Begin(), Simulation::Crash(id); }
+  void KillProcess(NodeId id) { Begin(), Simulation::KillProcess(id); }
+  void Pause(NodeId id) { Begin(), Simulation::Pause(id); }
+  void Start(NodeId id) { Begin(), Simulation::Start(id); }
+  void Restart(NodeId id) { Begin(), Simulation::Restart(id); }
   // Injects `fault` now, and ends it after Fault::lasts if that is set.
   void Inject(const Fault& fault);
 
@@ -170,6 +180,8 @@ class Sim final : public Simulation {
   struct Running;
 
   std::vector<NodeId> AddNodes(uint32_t count, std::function<void(Node&)> main);
+  void AddFaults(std::vector<FaultFamily> families, bool is_swarm, Duration time,
+                 FaultLimits limits);
   // Returns the description of the run. `what` names the caller, for the error if the run has
   // begun.
   Description& Describe(const char* what);
@@ -177,6 +189,10 @@ class Sim final : public Simulation {
   void RunClient(Client& client, const std::function<void(Client&)>& operation, Duration think);
   void RunCalmPhase();
   void CheckHistories();
+  // Returns the violation that `oracle` finds, or "".
+  std::string Evaluate(const Oracle& oracle);
+  // Fails the run because of `death`, and names the process or the oracle that has died.
+  void Blame(const Death& death);
   // Runs `check`, and fails the run if it dies.
   void RunCheck(absl::FunctionRef<void()> check);
   [[noreturn]] void EndRun();

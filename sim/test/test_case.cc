@@ -122,6 +122,8 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
   std::vector<std::string> story;
   size_t messages = 0, others = 0;
   for (auto line = outcome.log.rbegin(); line != outcome.log.rend(); ++line) {
+    if (line->find(" ACK ") != line->npos)
+      continue;  // Acknowledgements of stream segments explain nothing.
     const bool is_fault = line->find(" fault: ") != line->npos;
     const bool is_message = line->find(" -> ") < line->find(':');
     const bool fits = is_message ? ++messages <= lines_max / 3
@@ -133,6 +135,11 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
                     " earlier events are left out)");
   std::ranges::reverse(story);
   if (!outcome.result.failure.has_value()) return story;
+  if (outcome.result.failure->oracle == kProcessDied)
+    story.push_back("There is no story, because " + outcome.result.failure->what + ".");
+  if (outcome.result.failure->oracle == kProgressAfterHealing)
+    story.push_back(
+        "The operations of the clients are not listed or shrunk, because progress needs them.");
   if (outcome.lost_unsynced_data)
     story.push_back(NameDiskProfile(seed, settings, *outcome.result.failure));
   if (messages > 0) {

@@ -13,7 +13,7 @@
 namespace paxsim {
 
 // Describes a system to `sim` and calls Sim::Run. It is called once for each run.
-using Body = std::function<void(Sim& sim)>;
+using SimBody = std::function<void(Sim& sim)>;
 
 // Everything that one run of a test yields.
 struct TestOutcome {
@@ -27,7 +27,7 @@ struct TestOutcome {
 
 class TestCase final : public Case {
  public:
-  TestCase(std::string name, Body body, Options options_of_test = {}, Plan plan_of_test = {})
+  TestCase(std::string name, SimBody body, Options options_of_test = {}, Plan plan_of_test = {})
       : options(std::move(options_of_test)),
         plan(std::move(plan_of_test)),
         name_(std::move(name)),
@@ -62,7 +62,7 @@ class TestCase final : public Case {
   std::string NameDiskProfile(uint64_t seed, RunSettings settings, const Failure& failure) const;
 
   std::string name_;
-  Body body_;
+  SimBody body_;
   FaultPlan no_faults_;
 };
 

@@ -170,6 +170,11 @@ std::optional<int> CommandLine::Parse(int argc, const char* const* argv) {
     parsed_->app.parse(argc, argv);
     return std::nullopt;
   } catch (const CLI::ParseError& error) {
+    const std::vector<std::string> unknown = parsed_->app.remaining();
+    if (error.get_name() == "RequiredError" && parsed_->app.get_require_subcommand_min() > 0 &&
+        !unknown.empty() && parsed_->app.get_subcommands().empty()) {
+      return Refuse(unknown.front(), "there is no such command");
+    }
     return parsed_->app.exit(error) == 0 ? 0 : kBadUsage;
   }
 }

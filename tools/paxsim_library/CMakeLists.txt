@@ -52,7 +52,10 @@ target_link_libraries(paxsim_main_archive PRIVATE sim_test GTest::gtest paxossto
 target_compile_options(paxsim_main_archive PRIVATE ${PAXOSSTORE_BUILT_SOON})
 
 set(include "${CMAKE_INSTALL_INCLUDEDIR}/paxsim")
-install(DIRECTORY "${CMAKE_SOURCE_DIR}/sim/include/paxsim/" DESTINATION "${include}" COMPONENT paxsim)
+install(DIRECTORY "${CMAKE_SOURCE_DIR}/sim/include/paxsim/" DESTINATION "${include}" COMPONENT paxsim FILES_MATCHING PATTERN *.h)
+# The other headers keep their paths in the source tree, under a root of their own. On the include path, the folder above would
+# hide RapidCheck's rapidcheck.h.
+string(APPEND include /tree)
 foreach(folder core/runtime sim/campaign sim/check sim/disk sim/faults sim/kernel sim/machines sim/network sim/os sim/posix
     sim/process sim/properties sim/run sim/shrink sim/streams sim/test sim/trace reports/campaign reports/trace
     tools/command_line tools/paxsim_commands)

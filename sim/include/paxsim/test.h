@@ -20,6 +20,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/process/blocking_streams.h"
 #include "sim/process/guard.h"
 #include "sim/test/registry.h"
 #include "sim/test/seed_search.h"
@@ -45,7 +46,7 @@ class AssertionsFailRun final : public ::testing::ScopedFakeTestPartResultReport
 };
 
 // Returns a body that runs `body` with AssertionsFailRun.
-inline Body WithAssertions(Body body) {
+inline SimBody WithAssertions(SimBody body) {
   return [body = std::move(body)](Sim& sim) {
     AssertionsFailRun assertions(&sim);
     // A long jump out of this function would leave the reporter installed.

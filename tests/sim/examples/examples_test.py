@@ -51,20 +51,30 @@ def setUpModule():
 
 class Library(unittest.TestCase):
     def test_the_installed_headers_are_complete(self):
-        root = f"{TOP}/prefix/include/paxsim"
-        for header in glob.glob(f"{root}/**/*.h", recursive=True):
+        root = f"{TOP}/prefix/include/paxsim/tree"
+        for header in glob.glob(f"{root}/../**/*.h", recursive=True):
             for included in re.findall(r'#include "(.*)"', read(header)):
                 self.assertTrue(os.path.exists(f"{root}/{included}"), f"{header} includes {included}")
 
     def test_the_store_includes_only_installed_headers_of_the_library(self):
         for path in glob.glob("sim/store/**/*.[ch]*", recursive=True) + glob.glob("tools/paxsim/*.[ch]*"):
             for included in re.findall(r'#include "((?:sim/(?!store|calibrate)|tools/paxsim_commands).*)"', read(path)):
-                self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/{included}"), f"{path} includes {included}")
+                self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/tree/{included}"), f"{path} includes {included}")
 
     def test_the_library_contains_nothing_of_the_store(self):
         symbols = run("nm --demangle prefix/lib*/libpaxsim*.a")
         self.assertIn("paxosstore::sim::Simulation::Crash", symbols)
         self.assertEqual(re.findall(r"\b(?:paxosstore::(?:model|storage|Shard|Router|Ballot|sim::World)|google::protobuf)\b", symbols), [])
+
+    def test_the_properties_of_the_guide_build_against_it(self):
+        os.mkdir(f"{TOP}/properties")
+        with open(f"{TOP}/properties/guide.cc", "w", encoding="utf-8") as file:
+            file.writelines(re.findall(r"(?s)```cpp\n(.*?)```", read("sim/properties/README.md")))
+        with open(f"{TOP}/properties/CMakeLists.txt", "w", encoding="utf-8") as file:
+            file.write(read("sim/examples/tutorial/CMakeLists.txt").replace("step1.cc step2.cc step3.cc", "guide.cc")
+                       .replace("paxsim::main", "paxsim::main paxsim::rapidcheck"))
+        build("properties", "properties/build")
+        run("RC_PARAMS=seed=1 properties/build/tutorial")
 
     def test_the_guide_shows_the_first_test_and_the_examples_are_short(self):
         first = read("sim/examples/tutorial/step1.cc")

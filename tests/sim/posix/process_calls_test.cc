@@ -52,7 +52,7 @@ TEST(PosixProcessTest, RandomNumbersDependOnlyOnTheSeed) {
         return word;
       }};
   for (const auto& source : sources) {
-    const Body body = OneNode(
+    const SimBody body = OneNode(
         [&](Node&) { Sim::Current()->Fail("drew", absl::StrCat(source(), " ", getpid())); });
     EXPECT_EQ(FailureOf(body, {}, 1), FailureOf(body, {}, 1));
     EXPECT_NE(FailureOf(body, {}, 1), FailureOf(body, {}, 2));

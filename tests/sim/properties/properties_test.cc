@@ -59,7 +59,7 @@ struct CheckedAccess : ClientCommand<Register> {
   void show(std::ostream& out) const override { out << Show(op); }
 };
 
-Counterexample FalsifyModel(FaultKind kind, const Body& describe, uint64_t seed = 1) {
+Counterexample FalsifyModel(FaultKind kind, const SimBody& describe, uint64_t seed = 1) {
   const auto commands = rc::state::gen::execOneOfWithArgs<CheckedAccess>();
   return Falsify(
       [&] {
@@ -68,7 +68,7 @@ Counterexample FalsifyModel(FaultKind kind, const Body& describe, uint64_t seed 
       seed);
 }
 
-std::string FailureOfRun(const Body& body, const FaultPlan& plan = {}) {
+std::string FailureOfRun(const SimBody& body, const FaultPlan& plan = {}) {
   return Falsify([&] {
            CheckRun(1, plan, [&](Sim& sim) {
              sim.Nodes(1, ForgetfulServer);

@@ -22,7 +22,7 @@ TEST(CMacros, AnAssertionFailsTheRun) {
 }
 
 TEST(CMacros, ARareChoiceIsMadeOnlyIfItsPointIsActive) {
-  const Body body =
+  const SimBody body =
       OneNode([](Node& node) { node.Every(Milliseconds(1), [] { PAXSIM_ASSERT(!Step(0)); }); });
   EXPECT_EQ(FailureOf(body, {.buggify = {}}), "");
   EXPECT_NE(FailureOf(body, {.buggify = {1, 1}}), "");

@@ -44,13 +44,13 @@ TEST(Failures, EveryWayToDieIsAFailureWithItsPlace) {
 
 TEST(Failures, EachRunStartsWithFreshGlobals) {
   static int runs = 0;
-  const Body body = OneNode([](Node&) { assert(++runs == 1); });
+  const SimBody body = OneNode([](Node&) { assert(++runs == 1); });
   EXPECT_EQ(FailureOf(body), "");
   EXPECT_EQ(FailureOf(body), "");
 }
 
 TEST(Failures, ARunContinuesPastAKnownCrashAndFindsTheNextBug) {
-  const Body body = [](Sim& sim) {
+  const SimBody body = [](Sim& sim) {
     sim.Nodes(1, [](Node& node) {
       if (node.starts() == 1) WriteThrough(no_pointer);
     });
@@ -101,7 +101,43 @@ TEST(Failures, ProgressIsRequiredByDefault) {
   EXPECT_EQ(FailureOf(answering_for(100)), "");
 }
 
+TEST(Failures, ChecksAndFaultsWithoutEffectAreReported) {
+  const auto with = [](SimBody more) {
+    return [more](Sim& sim) {
+      sim.Nodes(1, [](Node&) {});
+      more(sim);
+      sim.Run();
+    };
+  };
+  EXPECT_THAT(
+      FailureOf(with([](Sim& sim) { sim.Run(), sim.Finally("late", [] { return false; }); })),
+      HasSubstr("before the run begins"));
+  EXPECT_THAT(FailureOf(with([](Sim& sim) { sim.Faults({FaultsOfKind(FaultKind("poke"))}); })),
+              HasSubstr("has no handler"));
+  EXPECT_THAT(FailureOf(with([](Sim& sim) {
+                sim.Linearizable<Register>();
+                sim.Clients(1, [](Client& client) { client.Record("ask", [] { return 1; }); });
+              })),
+              HasSubstr("no history has any operation"));
+  const SimBody unreached = with([](Sim& sim) { sim.Faults({CrashesAt(Milestone("votes"))}); });
+  EXPECT_THAT(SearchSeeds(TestCase("test", unreached, {.seeds = 20})),
+              HasSubstr("when a node votes has not happened"));
+  const SimBody without_rate =
+      with([](Sim& sim) { sim.Faults({Pauses({.every = {}, .nodes = 1})}); });
+  EXPECT_GT(CountOf(TestCase("test", without_rate).Run(1, {}).faults, "pause"), 0u);
+}
+
 TEST(Failures, MisuseIsExplained) {
+  EXPECT_THAT(FailureOf(OneNode([](Node& node) {
+                Mutex& mutex = node.Make<Mutex>();
+                mutex.lock(), mutex.lock();
+              })),
+              HasSubstr("already holds"));
+  EXPECT_THAT(FailureOf(OneNode([](Node& node) {
+                node.On<int>([](NodeId, int) {});
+                node.Call<int>(n1, 1);
+              })),
+              HasSubstr("use Serve instead of On"));
   EXPECT_THAT(FailureOf([](Sim&) {}), HasSubstr("has not called sim.Run()"));
   EXPECT_THAT(
       FailureOf(OneNode([](Node& node) { node.executor().Post([&node] { node.Sleep({}); }); })),
@@ -123,7 +159,7 @@ TEST(Failures, ADeathOutsideTheNodesIsNotBlamedOnOne) {
               sim.Always("throws", []() -> bool { throw std::runtime_error("oh"); });
               sim.Run();
             }),
-            "exception: oh");
+            "exception: in the oracle \"throws\": oh");
   EXPECT_THAT(FailureOf(OneNode([](Node&) { throw 1; })), StartsWith("exception: something other"));
 }
 

@@ -35,9 +35,10 @@ TEST(History, OnlyAnUnknownWriteMayOrMayNotTakeEffect) {
   const auto unknown = [](Client&) { return std::nullopt; };
   const auto refused = [](Client& client) { return client.Refused(); };
   EXPECT_EQ(WriteAndRead(answered, 1), "");
-  EXPECT_THAT(WriteAndRead(answered, 0),
-              testing::AllOf(testing::StartsWith("linearizability: key: "),
-                             testing::HasSubstr("write 1: 1"), testing::HasSubstr("read: 0")));
+  EXPECT_THAT(
+      WriteAndRead(answered, 0),
+      testing::AllOf(testing::StartsWith("linearizability: key: "),
+                     testing::HasSubstr("before: Register{1}"), testing::HasSubstr("read: 0")));
   EXPECT_EQ(WriteAndRead(unknown, 1), "");
   EXPECT_EQ(WriteAndRead(unknown, 0), "");
   EXPECT_NE(WriteAndRead(refused, 1), "");

@@ -95,28 +95,27 @@ TEST(Process, AProcessThatExitsIsRestarted) {
   EXPECT_EQ(sim.refusals(), 2u);
 }
 
-TEST(Process, StreamsEndWithAKilledProcess) {
-  std::vector<std::string> read;
+TEST(Process, BlockingStreamsEchoTimeOutAndEndWithAKilledProcess) {
   Sim sim(1);
   sim.Nodes(1, [](Node& node) {
-    Listener& listener = node.Keep(*node.streams().Listen(80));
-    Stream& stream = node.Keep(*node.Await<absl::StatusOr<std::unique_ptr<Stream>>>(
-        [&](auto done) { listener.Accept(done); }));
-    stream.Write("x", [](absl::Status) {});
+    node.Spawn([&node, listener = *node.streams().Listen(80)] {
+      for (;;) {
+        node.Spawn([stream = *Accept(*listener)] {
+          for (std::string bytes; !(bytes = Read(*stream, 100).value_or("")).empty();)
+            Write(*stream, bytes).IgnoreError();
+        });
+      }
+    });
   });
-  Client& client = sim.AddClient();
   sim.RunFor(Seconds(1));
-  sim.Do(client, [&](Client&) {
-    const auto stream = client.Await<absl::StatusOr<std::unique_ptr<Stream>>>(
-        [&](auto done) { client.streams().Connect(n1, 80, done); });
-    for (int i = 0; i < 2; ++i) {
-      read.push_back(
-          client.Await<absl::StatusOr<std::string>>([&](auto done) { (*stream)->Read(10, done); })
-              .value());
-      sim.KillProcess(n1);
-    }
+  sim.Do(sim.AddClient(), [&](Client&) {
+    const std::unique_ptr<Stream> first = *Connect(n1, 80), second = *Connect(n1, 80);
+    EXPECT_TRUE(Write(*first, "x").ok());
+    EXPECT_EQ(Read(*first, 10, Seconds(1)).value(), "x");
+    EXPECT_TRUE(absl::IsDeadlineExceeded(Read(*first, 10, Seconds(1)).status()));
+    sim.KillProcess(n1);
+    EXPECT_EQ(Read(*second, 10).value(), "");
   });
-  EXPECT_THAT(read, testing::ElementsAre("x", ""));
 }
 
 TEST(Process, AFiberMayBlockWhileItHandlesAnException) {

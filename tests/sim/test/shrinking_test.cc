@@ -94,7 +94,8 @@ std::string StoryOfPowerCut(bool relies_on_order) {
 }
 
 TEST(Shrinking, AFailureNamesTheDiskProfileThatItNeeds) {
-  EXPECT_THAT(StoryOfPowerCut(/*relies_on_order=*/true), HasSubstr("strict is needed"));
+  EXPECT_THAT(StoryOfPowerCut(/*relies_on_order=*/true),
+              testing::AllOf(HasSubstr("strict is needed"), HasSubstr("loses the file first")));
   EXPECT_THAT(StoryOfPowerCut(/*relies_on_order=*/false), HasSubstr("Disk profile: ext4"));
 }
 

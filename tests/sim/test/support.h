@@ -12,14 +12,14 @@ namespace paxsim {
 inline constexpr NodeId n1(1), n2(2);
 
 // Returns "oracle: what" of the failure of one forked run of `body`, or "" if it passes.
-inline std::string FailureOf(Body body, Options options = {}, uint64_t seed = 1) {
+inline std::string FailureOf(SimBody body, Options options = {}, uint64_t seed = 1) {
   const RunResult result = TestCase("test", std::move(body), std::move(options)).Run(seed, {});
   return result.failure.has_value() ? result.failure->oracle + ": " + result.failure->what : "";
 }
 
 // Returns a body with one node that runs `main`.
 template <typename Main>
-Body OneNode(Main main) {
+SimBody OneNode(Main main) {
   return [main](Sim& sim) {
     sim.Nodes(1, main);
     sim.Run();

@@ -52,6 +52,7 @@ absl::Status FillScenarios(const CampaignFlags& flags, const sim::Subject& subje
   header->title =
       flags.scenarios.empty() ? "all built-in scenarios" : absl::StrJoin(flags.scenarios, " ");
   header->catalogue = sim::CatalogueOf(sim::BuiltInFaultKinds(), subject.RareBranches());
+  header->catalogue.cases_differ = true;
   return absl::OkStatus();
 }
 
