@@ -96,7 +96,8 @@ class DocumentsTest(unittest.TestCase):
     def test_links_lead_somewhere(self):
         for document in self.documents():
             with open(document, encoding="utf-8") as file:
-                links = re.findall(r"\]\(([^)#\s]+)[^)]*\)", file.read())
+                prose = re.sub(r"(?s)```cpp.*?```", "", file.read())  # A lambda looks like a link.
+            links = re.findall(r"\]\(([^)#\s]+)[^)]*\)", prose)
             for link in links:
                 if "://" not in link:
                     target = os.path.join(os.path.dirname(document), link)

@@ -53,12 +53,13 @@ class Library(unittest.TestCase):
     def test_the_installed_headers_are_complete(self):
         root = f"{TOP}/prefix/include/paxsim/tree"
         for header in glob.glob(f"{root}/../**/*.h", recursive=True):
-            for included in re.findall(r'#include "(.*)"', read(header)):
+            for included in re.findall(r'#include "((?!absl/).*)"', read(header)):
                 self.assertTrue(os.path.exists(f"{root}/{included}"), f"{header} includes {included}")
 
     def test_the_store_includes_only_installed_headers_of_the_library(self):
+        """The folders that are left out belong to the store, or to the commands `calibrate` and `check`, which run no simulation."""
         for path in glob.glob("sim/store/**/*.[ch]*", recursive=True) + glob.glob("tools/paxsim/*.[ch]*"):
-            for included in re.findall(r'#include "((?:sim/(?!store|calibrate)|tools/paxsim_commands).*)"', read(path)):
+            for included in re.findall(r'#include "((?:sim/(?!store|calibrate|check/formats)|tools/paxsim_commands).*)"', read(path)):
                 self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/tree/{included}"), f"{path} includes {included}")
 
     def test_the_library_contains_nothing_of_the_store(self):
