@@ -58,7 +58,7 @@ install(DIRECTORY "${CMAKE_SOURCE_DIR}/sim/include/paxsim/" DESTINATION "${inclu
 string(APPEND include /tree)
 foreach(folder core/runtime sim/campaign sim/check sim/disk sim/faults sim/kernel sim/machines sim/network sim/os sim/posix
     sim/process sim/properties sim/run sim/shrink sim/streams sim/test sim/trace reports/campaign reports/trace
-    tools/command_line tools/paxsim_commands)
+    tools/command_line tools/paxsim_commands tools/paxsim_commands/campaign)
   file(GLOB headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.h")
   install(FILES ${headers} DESTINATION "${include}/${folder}" COMPONENT paxsim)
 endforeach()
