@@ -74,7 +74,7 @@ struct Copier {
     auto& [__VA_ARGS__] = whole;      \
     (*this)(__VA_ARGS__);             \
   }
-  PAXSIM_COPY_FIELDS(TestOutcome, result, written_out, lost_unsynced_data, log, trace)
+  PAXSIM_COPY_FIELDS(TestOutcome, result, written_out, depends_on_disk, log, trace)
   PAXSIM_COPY_FIELDS(RunResult, failure, allowed, hash, events, ended_at, answered, unknown,
                      not_done, faults, sometimes, counters, conditions, choices, log, latencies)
   PAXSIM_COPY_FIELDS(Failure, oracle, what, moment)

@@ -36,7 +36,8 @@ TestOutcome TestCase::ExecuteHere(uint64_t seed, RunSettings settings) const {
   outcome.result = sim.Result();
   outcome.written_out = sim.WrittenOut();
   const DiskCounters disks = sim.disk_counters();
-  outcome.lost_unsynced_data = disks.pages_lost + disks.pages_torn + disks.names_lost > 0;
+  outcome.depends_on_disk =
+      disks.crashes > 0 && disks.writes + disks.names_kept + disks.names_lost > 0;
   outcome.trace.scenario = name_;
   return outcome;
 }
@@ -140,7 +141,7 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
   if (outcome.result.failure->oracle == kProgressAfterHealing)
     story.push_back(
         "The operations of the clients are not listed or shrunk, because progress needs them.");
-  if (outcome.lost_unsynced_data)
+  if (outcome.depends_on_disk)
     story.push_back(NameDiskProfile(seed, settings, *outcome.result.failure));
   if (messages > 0) {
     story.push_back(options.ordered_links

@@ -19,8 +19,9 @@ using SimBody = std::function<void(Sim& sim)>;
 struct TestOutcome {
   RunResult result;
   Plan written_out;
-  // Whether a power cut has met unsynced data, so that the disk profile may have mattered.
-  bool lost_unsynced_data = false;
+  // Whether the run has both used a disk and cut the power, so that the disk profile may have
+  // mattered.
+  bool depends_on_disk = false;
   std::vector<std::string> log;  // the lines for RunSettings::trace
   Trace trace;                   // the contents for RunSettings::recording
 };
