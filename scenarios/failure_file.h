@@ -21,7 +21,8 @@ struct FailureFile {
   sim::Scenario scenario;
   uint64_t seed = 0;
   std::optional<Instant> until;  // the virtual time at which the run stops; nullopt: no limit
-  std::vector<std::string> continue_past;  // as in sim::RunSettings
+  // A run continues past each violation that contains one of these texts (--continue-past).
+  std::vector<std::string> continue_past;
   std::string bug;  // the name of the planted (deliberate) bug to activate; empty: none
   sim::Failure failure;
   uint64_t trace_hash = 0;

@@ -118,7 +118,7 @@ struct CampaignReport {
   bool sometimes_required = false;      // then the campaign is red if a branch was never reached
   std::vector<SometimesRow> sometimes;  // in the catalogue's order
   std::vector<WaitRow> waits;           // only of runs with real nodes (`paxsim real`)
-  std::vector<LatencyRow> latencies;    // only of simulated runs
+  std::vector<LatencyRow> latencies;    // empty for runs with real nodes
   std::vector<KnownFailureRow> known_failures;
   // The kinds of faults that the program has, including all that were injected.
   std::vector<sim::Catalogue::Kind> fault_kinds;

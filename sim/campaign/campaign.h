@@ -54,7 +54,8 @@ struct CampaignPlan {
   uint64_t rerun_one_in = 0;
   // The binary that repeats a run for the determinism check; empty: Case::SecondBinary.
   std::string rerun_with;
-  std::vector<std::string> continue_past;  // as in RunSettings
+  // A run continues past each violation that contains one of these texts (--continue-past).
+  std::vector<std::string> continue_past;
   // The flags with which `run` repeats a seed, besides path and seed. They include --continue-past.
   std::vector<std::string> run_flags;
   // When a campaign is resumed, the seeds that have already run and are skipped. `elapsed` is the

@@ -27,7 +27,8 @@ struct CampaignHeader {
   uint64_t first_seed = 1;
   uint64_t rerun_one_in = 0;
   uint64_t canary_one_in = 0;
-  std::vector<std::string> continue_past;  // as in RunSettings
+  // A run continues past each violation that contains one of these texts (--continue-past).
+  std::vector<std::string> continue_past;
   // The values of the program's own flags that change its runs, keyed by the name of the flag.
   std::map<std::string, std::string> settings;
   CampaignShard shard;

@@ -32,7 +32,10 @@ struct RunRecord {
   uint64_t answered = 0;  // the number of client operations that succeeded
   uint64_t unknown = 0;
   uint64_t not_done = 0;
-  Counts counters;  // this field and the next are as in RunResult
+  // The program's own counters of this run, by name.
+  Counts counters;
+  // The request latencies at healthy nodes, keyed by the state of the other nodes, such as
+  // "paused".
   std::map<std::string, Latencies> latencies;
   // Whether the run was repeated in another process with the same result.
   bool rerun = false;

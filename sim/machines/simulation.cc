@@ -35,7 +35,7 @@ ShardId Simulation::Attach(NodeId node, Host* host) {
 }
 
 void Simulation::Notify(NodeId node, NodeChange change, std::string_view why) {
-  if (node.value() > ids_.size()) return;  // The processes of clients are of no interest.
+  if (node.value() > ids_.size()) return;  // Starts and stops of clients are not reported.
   if (tracing()) Trace("n" + ToString(node) + " " + InWords(change, why));
   if (node_observer_ != nullptr) node_observer_->OnNode(node, change, why);
   OnNodeChange(node, change);

@@ -49,7 +49,7 @@ class FileSystem {
  private:
   // The result of looking up a path.
   struct Place {
-    Result error = 0;        // set if the path cannot exist, because of a missing folder or so
+    Result error = 0;        // set if the path cannot exist, as when a folder is missing
     std::string name = {};   // the name on the disk, which ends with a slash if a folder has it
     Inode* inode = nullptr;  // null if nothing has this name
     // Returns the error of a call that needs the path to exist.

@@ -15,10 +15,11 @@ namespace paxsim {
 // Connects to a port of `node`. Gives up after 30 s.
 absl::StatusOr<std::unique_ptr<Stream>> Connect(NodeId node, uint16_t port);
 absl::StatusOr<std::unique_ptr<Stream>> Accept(Listener& listener);
-// Returns 1 to `max_bytes` bytes, or "" at the end of the stream. After `timeout`, this function
-// and the next reset the stream, and return DeadlineExceeded.
+// Returns 1 to `max_bytes` bytes, or "" at the end of the stream. After `timeout`, resets
+// the stream and returns DeadlineExceeded.
 absl::StatusOr<std::string> Read(Stream& stream, size_t max_bytes, Duration timeout = kForever);
-// Returns when all bytes are in the send buffer.
+// Returns when all bytes are in the send buffer. After `timeout`, resets the stream and returns
+// DeadlineExceeded.
 [[nodiscard]] absl::Status Write(Stream& stream, std::string bytes, Duration timeout = kForever);
 
 }  // namespace paxsim

@@ -32,7 +32,7 @@ constexpr int kSignals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, S
 constexpr size_t kFramesShown = 8;
 constexpr char kGuardFrame[] = "Survives";
 
-// What the dying code leaves for RunGuarded.
+// The details of the most recent death, which Die and the signal handler store for RunGuarded.
 struct {
   Death death;
   Process* process = nullptr;

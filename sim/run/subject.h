@@ -26,7 +26,8 @@ struct FailureCase {
   std::shared_ptr<const Case> scenario;  // normally written out (Case::WrittenOut)
   uint64_t seed = 0;
   std::optional<Instant> until;  // the virtual time at which the run stops; nullopt: no limit
-  std::vector<std::string> continue_past;  // as in RunSettings
+  // A run continues past each violation that contains one of these texts (--continue-past).
+  std::vector<std::string> continue_past;
   Failure failure;
   uint64_t trace_hash = 0;
 };

@@ -17,7 +17,7 @@
 
 namespace paxosstore::sim {
 
-// What the connections of one machine share.
+// The dependencies that all connections of one machine have in common.
 struct ConnectionContext {
   EventQueue* queue;
   ActorId actor;  // the actor of the timers

@@ -22,7 +22,7 @@ namespace purposes {
 inline constexpr Purpose kStreamSplit("stream split");
 }  // namespace purposes
 
-// What the streams and listeners of a process use. The pointers must outlive them.
+// The dependencies of a process's streams and listeners. The pointers must outlive them.
 struct StreamProcess {
   Simulation* simulation;
   SocketTable* sockets;

@@ -25,14 +25,15 @@ class CommandHooks {
   enum class Command : uint8_t { kRun, kCampaign, kShrink };
   struct ShownRun {
     sim::RunResult result;
-    std::string summary;  // lines that end with reports::OutcomeText
+    std::string summary;  // the text to print; it ends with reports::OutcomeText
   };
 
   virtual ~CommandHooks() = default;
 
   virtual void AddRunFlags(const CliCommand& /*run*/) {}
   virtual void AddCampaignFlags(const CliCommand& /*campaign*/) {}
-  // `seed` is the flag --seed, without which `shrink` reads a stored failure.
+  // Adds the program's own flags to `shrink`. `seed` is its flag --seed, which such a flag may
+  // require.
   virtual void AddShrinkFlags(const CliCommand& /*shrink*/, const Argument& /*seed*/) {}
   virtual void AddReplayFlags(const CliCommand& /*replay*/) {}
   // Returns the arguments that repeat the program's own flags in a printed `command`.
@@ -46,12 +47,14 @@ class CommandHooks {
                                      const std::string& /*source*/) {
     return std::nullopt;
   }
-  // Carries out the run of `run` or `replay`. `replay` is the command that repeats it. Returns
-  // nullopt, after printing why, if a flag of the program is invalid.
+  // Runs `scenario` with `seed` for the commands `run` and `replay`, and returns the result with
+  // the
+  // summary to print. The parameter `replay` is the shell command that repeats the run. Returns
+  // nullopt, after printing why, if one of the program's own flags is invalid.
   virtual std::optional<ShownRun> Show(const sim::Case& scenario, uint64_t seed,
                                        const sim::RunSettings& settings, const std::string& replay);
-  // Writes the program's own files about the run of Show. Returns false, after printing why, if
-  // that fails.
+  // Writes the program's own files about the run that Show has just made. Returns false, after
+  // printing why, if that fails.
   [[nodiscard]] virtual bool WriteRunFiles() { return true; }
   // Adds what only the program knows to a recorded trace, before the trace is written.
   virtual void CompleteTrace(sim::Trace* /*trace*/) const {}
@@ -61,7 +64,7 @@ class CommandHooks {
     return absl::OkStatus();
   }
 
-  // These two can take over `replay` and `shrink` for a file that is not a stored failure.
+  // ReplayOtherFile and ShrinkOtherFile let the program handle a file that is not a stored failure.
   // `in_words` is true if --story or --verbose was given.
   virtual std::optional<int> ReplayOtherFile(const std::string& /*file*/, bool /*in_words*/,
                                              TraceOutput& /*trace*/) {

@@ -73,9 +73,9 @@ std::string ValueOf(int version) {
 // growing versions.
 using Versions = std::map<std::string, int>;
 struct Promises {
-  Versions acknowledged;    // by any acknowledged write
-  Versions synced;          // by a write with `sync`
-  Versions before_sync;     // by a write that was acknowledged before such a write began
+  Versions acknowledged;    // the version of the last acknowledged write
+  Versions synced;          // the version of the last acknowledged write with `sync`
+  Versions before_sync;     // the last version acknowledged before a write with `sync` began
   uint64_t power_cuts = 0;  // the number of power cuts before the last check
 };
 
@@ -104,7 +104,8 @@ class Database {
     Expect(kKeepsSynced, promises.synced, found);
     Expect(kKeepsEarlier, promises.before_sync, found);
     if (power_cuts == promises.power_cuts) Expect(kKeepsAcknowledged, promises.acknowledged, found);
-    // What is lost is reported once. What was found has no promise that it did not have before.
+    // Lower each promised version to the one found, so that a loss is reported only once. A higher
+    // version that happens to have survived is not promised to survive the next crash.
     for (Versions* promised : {&promises.synced, &promises.before_sync}) {
       for (auto& [key, version] : *promised) version = std::min(version, VersionIn(found, key));
     }

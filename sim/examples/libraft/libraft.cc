@@ -24,7 +24,7 @@ constexpr char kOnMajority[] = "a committed entry is on a majority of disks",
 
 std::string Text(const auto&... parts) { return (std::ostringstream() << ... << parts).str(); }
 uint64_t NumberIn(const raft_buffer& buffer) { return *static_cast<uint64_t*>(buffer.base); }
-// This and the other Give functions return memory that libraft frees.
+// Each Give function copies its argument into memory that libraft owns and later frees.
 auto* Give(auto value) { return new (raft_malloc(sizeof(value))) decltype(value)(value); }
 
 // A log entry or a snapshot.
@@ -136,7 +136,8 @@ class Server {
 
   struct raft raft = {};
   uint64_t sum = 0;
-  raft_index checked = 1;  // the last index that the oracles have seen; entry 1 is given
+  // The last log index that the oracles have checked. Entry 1 is the initial configuration.
+  raft_index checked = 1;
 
  private:
   static Server& Of(raft_io* io) { return *static_cast<Server*>(io->impl); }
@@ -149,7 +150,7 @@ class Server {
     for (const auto& callback : callbacks) InLoop(callback);
   }
   int WhenDurable(std::function<void()> callback) { return waiting_.push_back(callback), 0; }
-  // These block the event loop until the value is durable, as libraft's own backend does.
+  // set_term and set_vote block the event loop until they are durable, as in libraft's backend.
   int SetVote(raft_id id) { return node_.WriteFile("vote", Text(term_, " ", id)), 0; }
   int SetTerm(raft_term term) { return term_ = term, SetVote(0); }
 
@@ -260,7 +261,7 @@ class Cluster {
     });
   }
 
-  // Makes a random node, unless it is the leader, a voter or a standby.
+  // Asks the leader to change a random node's role to voter or standby. The leader keeps its own.
   void ChangeRole(Client& client) {
     const raft_id id = client.Pick(ids_).value();
     const int role = client.Chance(2, 3) ? RAFT_VOTER : RAFT_STANDBY;

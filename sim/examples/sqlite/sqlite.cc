@@ -44,7 +44,8 @@ bool SyncDirectory() {
 
 class VfsFile;
 
-// What the connections share for one file. It is in the node's memory, so a crash discards it.
+// The open handles and the shared memory of one file, which all database connections of a node use.
+// They are in the node's memory, so a crash discards them.
 struct SharedState {
   std::vector<const VfsFile*> handles;
   std::deque<std::vector<char>> regions;  // the shared memory, which holds the WAL index
@@ -114,7 +115,7 @@ class VfsFile : public sqlite3_file {
   }
 
   int FileControl(int /*operation*/, void* /*argument*/) { return SQLITE_NOTFOUND; }
-  // These two answers are the defaults of SQLite's own VFS for Unix.
+  // The sector size and the device flags are the defaults of SQLite's own VFS for Unix.
   int SectorSize() { return 4096; }
   int DeviceCharacteristics() { return SQLITE_IOCAP_POWERSAFE_OVERWRITE; }
 
@@ -218,7 +219,8 @@ int Delete(const char* name, int sync_directory) {
 
 int Access(const char* name, int /*flags*/, int* out) {
   const auto file = Caller().disk().Open(name, OpenMode::kExisting);
-  *out = file.ok() && (*file)->Size().value_or(0) > 0;  // For Unix, too, an empty file is absent.
+  // SQLite's own VFS for Unix also reports an empty file as one that does not exist.
+  *out = file.ok() && (*file)->Size().value_or(0) > 0;
   return SQLITE_OK;
 }
 
@@ -251,7 +253,7 @@ int Os(sqlite3_vfs*, Arguments... arguments) {
   return kFunction(arguments...);
 }
 
-// Prepares SQLite for a new process of `node`.
+// Registers the VFS once, and resets SQLite's global state. Call it each time that `node` starts.
 void StartSqlite(Node& node) {
   static sqlite3_vfs vfs = {};
   if (vfs.zName == nullptr) {
@@ -373,7 +375,7 @@ PAXSIM_TEST(Sqlite, JournalSurvivesPowerCuts, {.seeds = 50}) {
   RunWorkload(sim, 2, "PRAGMA synchronous=EXTRA; PRAGMA journal_mode=DELETE");
 }
 
-// With a second connection, this control would meet the WAL-reset bug.
+// This control has one connection, because a second one would trigger the WAL-reset bug.
 PAXSIM_TEST(Sqlite, WalSurvivesPowerCuts, {.seeds = 50}) {
   AddCrashes(sim);
   RunWorkload(sim, 1, "PRAGMA synchronous=EXTRA; PRAGMA journal_mode=WAL");

@@ -53,8 +53,11 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure&) con
   set([](Scenario& s) { s.world.shard = Scenario().world.shard; });
   set([](Scenario& s) {
     const storage::StoreOptions its_own = std::exchange(s.world.store, Scenario().world.store);
-    s.world.store.segment_bytes = its_own.segment_bytes;  // the default is slow to recover
-    s.world.store.repair = its_own.repair;                // else a lost disk may lose data
+    // Keep the size of the log segments, because segments of the default size make each restart
+    // slow.
+    s.world.store.segment_bytes = its_own.segment_bytes;
+    // Keep repair enabled, or the loss of a disk would lose data for a different reason.
+    s.world.store.repair = its_own.repair;
   });
   set([](Scenario& s) { s.world.disk = Scenario().world.disk; });
   set([](Scenario& s) { s.world.link = Scenario().world.link; });

@@ -14,14 +14,17 @@ inline constexpr Milestone kPromises("promises");
 inline constexpr Milestone kAccepts("accepts");
 // A promise of the node becomes durable on its disk.
 inline constexpr Milestone kStoresPromise("stores promise");
+// An accepted value of the node becomes durable on its disk.
 inline constexpr Milestone kStoresAccept("stores accept");
+// The node's record that an entry is chosen becomes durable on its disk.
 inline constexpr Milestone kStoresChosen("stores chosen");
 // The node learns that an entry is chosen.
 inline constexpr Milestone kLearns("learns");
 // The node recovers an object when it starts.
 inline constexpr Milestone kRecovers("recovers");
-// The node answers a client.
+// The node sends a client the answer to a request on an object.
 inline constexpr Milestone kAnswers("answers");
+// The removal of an object's record becomes durable on the node's disk.
 inline constexpr Milestone kRemovesObject("removes an object");
 
 // The node forwards a client's request. This milestone and the next ones each stand for sending one
