@@ -3,9 +3,10 @@
 #ifndef PAXOSSTORE_SIM_MACHINES_SUPERVISOR_H_
 #define PAXOSSTORE_SIM_MACHINES_SUPERVISOR_H_
 
-#include <algorithm>
+#include <cstdint>
 #include <optional>
 
+#include "core/runtime/backoff.h"
 #include "core/runtime/time.h"
 
 namespace paxosstore::sim {
@@ -22,15 +23,13 @@ class Supervisor {
     refusals_ = refused ? refusals_ + 1 : 0;
     if (refusals_ > kRefusalsMax) return std::nullopt;
     const uint32_t stops = stops_++;
-    return stops == 0 ? Duration{}
-                      : kFirstPause * (int64_t{1} << std::min(stops - 1, kDoublingsMax));
+    return stops == 0 ? Duration{} : kPauses.At(stops - 1);
   }
   // Forgets all earlier stops, as after a repair by an operator, so the next restart is immediate.
   void Reset() { stops_ = refusals_ = 0; }
 
  private:
-  static constexpr Duration kFirstPause = Milliseconds(20);
-  static constexpr uint32_t kDoublingsMax = 5;
+  static constexpr ExponentialBackoff kPauses = ExponentialBackoff::Doubling(Milliseconds(20), 5);
   static constexpr Duration kCalm = Seconds(1);
 
   Instant last_;

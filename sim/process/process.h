@@ -4,6 +4,8 @@
 // When the process ends, by a crash or otherwise, none of its code runs any more: not the rest of a
 // blocked function, and no destructor. Its memory is leaked, which is why each seed runs in its own
 // process.
+// The one exception: callbacks that wait in executor(), disk() or network() are destroyed, with
+// their captures.
 #ifndef PAXOSSTORE_SIM_PROCESS_PROCESS_H_
 #define PAXOSSTORE_SIM_PROCESS_PROCESS_H_
 
