@@ -7,7 +7,6 @@
 import os
 import pathlib
 import shutil
-import signal
 import socket
 import subprocess
 import sys
@@ -179,7 +178,7 @@ class Backups(unittest.TestCase):
         self.nodes.ask(1, ("SET", "key", "chosen"))  # node 1 owns the next entry, and accepts its value at once
         for number in (2, 3):
             self.nodes.ask(number, ("GET", "key"))
-            self.nodes.running[number].send_signal(signal.SIGSTOP)
+            self.nodes.pause(number)
         self.assertIn("UNKNOWN", str(self.nodes.try_once(1, ("SET", "key", "lost"))[0]))
         self.nodes.kill(1, 2, 3)
         for folders in (("--allow-minority", self.nodes.data(1)), (self.nodes.data(1), self.nodes.data(2))):

@@ -106,7 +106,7 @@ class Operations(unittest.TestCase):
         self.nodes.start(1, 2, 3)
         self.health(MAY_TAKE_ONE_DOWN)
         for seconds in (7, 7.5):  # at least once the next heartbeat is far
-            self.nodes.running[1].send_signal(signal.SIGSTOP)
+            self.nodes.pause(1)
             time.sleep(seconds)
             self.nodes.running[1].send_signal(signal.SIGCONT)
             for _ in range(100):

@@ -6,7 +6,6 @@ Three nodes as a queue: who waits at one of them gets what was pushed at another
 
 import collections
 import os
-import signal
 import socket
 import sys
 import tempfile
@@ -83,7 +82,7 @@ class Queues(unittest.TestCase):
         waiters = [Waiter(self.nodes, 1, *command) for command in commands]
         time.sleep(0.3)
         for other in (2, 3):  # to node 1 this looks like a network partition
-            self.nodes.running[other].send_signal(signal.SIGSTOP)
+            self.nodes.pause(other)
         self.nodes.await_down(1, [2, 3])
         slots, shards, nodes, info = self.nodes.ask(1, *(("CLUSTER", what) for what in ("SLOTS", "SHARDS", "NODES", "INFO")))
         self.assertEqual({holders[0][1] - self.nodes.port + 1 for _, _, *holders in slots}, {2, 3})

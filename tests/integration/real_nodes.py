@@ -1,6 +1,8 @@
 """A few real nodes in a folder, for tests that break them by hand. REQUIRES: tools/ and tests/ are on the path."""
 
 import os
+import re
+import signal
 import tempfile
 import threading
 import time
@@ -60,6 +62,12 @@ class RealNodes:
             node.kill()
             node.wait()
 
+    def pause(self, number):
+        """Sends SIGSTOP and waits until it has taken effect, because until then threads of the node keep running."""
+        node = self.running[number]
+        node.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, node.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+
     def end(self):
         self.kill(*list(self.running))
 
@@ -82,6 +90,15 @@ class RealNodes:
             if time.monotonic() > deadline:
                 raise AssertionError(f"node {number} answers {str(replies)[-300:]}\n{self.log(number)[-2000:]}")
             time.sleep(0.05)
+
+    def await_tokens(self):
+        """Waits until all nodes accept CLIENT ONCE with a token. Each node of a new cluster starts with an old data
+        format, and upgrades it within a second of meeting the others."""
+        deadline = time.monotonic() + TIMEOUT
+        for number in self.running:
+            while not re.search(r"\bdata_format:(\d+)\s+newest_data_format:\1\b", info := self.ask(number, ("INFO",))[0]):
+                assert time.monotonic() < deadline, info
+                time.sleep(0.05)
 
     def await_down(self, number, down=()):
         """Until node `number` tells clients that exactly these nodes are down."""

@@ -123,7 +123,7 @@ process = subprocess.Popen([paxsim, "campaign", scenario, "--seeds", "100000", "
                            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True,
                            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.default_int_handler))
 results = os.path.join(folder, "results.jsonl")
-while not os.path.exists(results) or os.path.getsize(results) < 3000:
+while not os.path.exists(results) or open(results).read().count("\n") < 5:  # the header, and some runs
     time.sleep(0.05)
 os.killpg(process.pid, signal.SIGINT)
 sys.exit(0 if process.wait() == 130 else 1)
