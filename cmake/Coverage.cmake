@@ -1,6 +1,6 @@
 # With PAXOSSTORE_COVERAGE, the code of a directory that calls paxosstore_count_coverage() counts its lines and branches for
 # gcov. tools/coverage builds and reads it.
-option(PAXOSSTORE_COVERAGE "Count the lines and branches of core and storage that run" OFF)
+option(PAXOSSTORE_COVERAGE "Count the lines and branches of the node and of paxosctl that run" OFF)
 
 if(PAXOSSTORE_COVERAGE)
   add_link_options(--coverage -Wl,-u,__gcov_dump)  # The worker processes of a campaign call it before they exit.

@@ -1,5 +1,7 @@
+paxosstore_count_coverage()
 add_subdirectory(resp)
 add_subdirectory(asio)
+add_subdirectory(system)
 add_subdirectory(transport)
 add_subdirectory(server)
 add_subdirectory(client)

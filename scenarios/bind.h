@@ -31,6 +31,9 @@ template <typename Io>
 void BindStorageLimits(const Io& io, sim::WorldOptions* world);
 template <typename Io>
 void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec);
+// Binds the fields `level` and `node`, and checks that the scenario's faults suit its level.
+template <typename Io>
+void BindLevel(const Io& io, sim::Scenario* scenario);
 template <typename Io>
 void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault);
 template <typename Io>

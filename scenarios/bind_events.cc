@@ -6,6 +6,8 @@
 #include "core/model/command_table.h"
 #include "scenarios/bind.h"
 #include "sim/store/faults/store_faults.h"
+#include "sim/store/mistakes/mistakes.h"
+#include "sim/store/operator/procedures.h"
 #include "sim/store/run/store_purposes.h"
 #include "sim/store/workload/command_maker.h"
 
@@ -28,6 +30,7 @@ enum class ArgumentShape : uint8_t {
   kLink,
   kSlowDisk,
   kChange,
+  kAction,
 };
 
 struct EventRow {
@@ -88,6 +91,8 @@ constexpr EventRow kRows[] = {
     {"bad_link", sim::faults::kBadLink, ArgumentShape::kLink},
     {"replace_machine", sim::faults::kReplaceMachine, ArgumentShape::kNode},
     {"return_old_machine", sim::faults::kReturnOldMachine, ArgumentShape::kNode},
+    {"procedure", sim::faults::kProcedure, ArgumentShape::kAction},
+    {"mistake", sim::faults::kMistake, ArgumentShape::kAction},
 };
 
 template <typename Io>
@@ -148,6 +153,17 @@ void BindChange(const Io& io, uint32_t nodes, sim::Fault* fault) {
 }
 
 template <typename Io>
+void BindAction(const Io& io, uint32_t nodes, sim::Fault* fault) {
+  const auto names =
+      fault->kind == sim::faults::kProcedure ? sim::ProcedureNames() : sim::MistakeNames();
+  io.Require("name");
+  io.Word("name", {names.begin(), names.end()}, &fault->detail);
+  BindNode(io, "node", nodes, fault);
+  io.Signed("variant", &fault->amount);
+  io.Check(fault->amount >= 0, "variant", "is negative");
+}
+
+template <typename Io>
 void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fault) {
   bool yes = true;
   switch (row.shape) {
@@ -194,6 +210,8 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
       return io.Sub(row.field, true, [&](const Io& sub) { BindSlowDisk(sub, nodes, fault); });
     case ArgumentShape::kChange:
       return io.Sub(row.field, true, [&](const Io& sub) { BindChange(sub, nodes, fault); });
+    case ArgumentShape::kAction:
+      return io.Sub(row.field, true, [&](const Io& sub) { BindAction(sub, nodes, fault); });
   }
 }
 
@@ -336,7 +354,7 @@ void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOpe
     operation->node = NodeId(node);
   }
   BindOperationKind(io, &operation->kind);
-  if (operation->kind != sim::OperationKind::kList) BindCommands(io, &operation->commands);
+  if (sim::HasCommands(operation->kind)) BindCommands(io, &operation->commands);
   for (const model::Command& command : operation->commands) {
     for (const std::string_view key : command.Keys()) {
       io.Check(ObjectOfKey(key) == name, "command",
@@ -347,8 +365,10 @@ void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOpe
 
 template <typename Io>
 void CheckPurpose(const Io& io, const char* field, const std::string& name) {
-  io.Check(std::ranges::count(sim::kStorePurposes, name, &sim::Purpose::name) > 0, field,
-           name + " is not the purpose of any random choice");
+  io.Check(std::ranges::count(sim::kStorePurposes, name, &sim::Purpose::name) +
+                   std::ranges::count(sim::kNodePurposes, name, &sim::Purpose::name) >
+               0,
+           field, name + " is not the purpose of any random choice");
 }
 
 template <typename Io>

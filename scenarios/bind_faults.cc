@@ -126,6 +126,8 @@ void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
   BindFamily(io, nodes, "crash_loops", &spec->crash_loops);
   BindFamily(io, nodes, "slow_threads", &spec->slow_threads);
   BindFamily(io, nodes, "planned_stops", &spec->planned_stops);
+  BindFamily(io, nodes, "procedures", &spec->procedures);
+  BindFamily(io, nodes, "mistakes", &spec->mistakes);
   BindFamily(io, nodes, "member_changes", &spec->member_changes);
   BindFamily(io, nodes, "competing_changes", &spec->competing_changes);
   BindFamily(io, nodes, "arbitrary_changes", &spec->arbitrary_changes);

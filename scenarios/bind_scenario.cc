@@ -125,6 +125,35 @@ void BindSizes(const Io& io, sim::Sizes* sizes) {
   io.Time("time_to_live", &sizes->time_to_live);
 }
 
+constexpr std::pair<const char*, sim::Ratio sim::RespUse::*> kRespChances[] = {
+    {"resp2", &sim::RespUse::resp2},
+    {"inline_commands", &sim::RespUse::inline_commands},
+    {"split_bytes", &sim::RespUse::split_bytes},
+    {"late_reads", &sim::RespUse::late_reads},
+    {"hangups", &sim::RespUse::hangups},
+    {"counts", &sim::RespUse::counts},
+    {"split_commands", &sim::RespUse::split_commands},
+    {"jobs", &sim::RespUse::jobs},
+    {"blocks", &sim::RespUse::blocks},
+    {"messages", &sim::RespUse::messages},
+    {"scripts", &sim::RespUse::scripts},
+    {"routes", &sim::RespUse::routes},
+    {"server_commands", &sim::RespUse::server_commands},
+    {"logins", &sim::RespUse::logins},
+    {"garbage", &sim::RespUse::garbage},
+    {"slow_readers", &sim::RespUse::slow_readers},
+    {"bursts", &sim::RespUse::bursts},
+};
+
+template <typename Io>
+void BindRespUse(const Io& io, sim::RespUse* use) {
+  const bool is_used = std::ranges::any_of(
+      kRespChances, [use](const auto& chance) { return (use->*chance.second).numerator > 0; });
+  io.Sub("resp", is_used, [&](const Io& sub) {
+    for (const auto& [name, chance] : kRespChances) BindChance(sub, name, &(use->*chance));
+  });
+}
+
 template <typename Io>
 void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Number("clients", 1, 1000, &workload->clients);
@@ -160,6 +189,7 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   BindChance(io, "bad_links", &workload->links.bad);
   BindChance(io, "duplicate", &workload->links.duplicate);
   io.Time("delay_max", &workload->links.delay_max);
+  BindRespUse(io, &workload->resp);
 }
 
 // `words` has the names of the values of the enum, in their order.
@@ -315,6 +345,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Each("event", &scenario->events, [&](const Io& element, sim::Fault* fault) {
     BindEvent(element, scenario->world.nodes, fault);
   });
+  BindLevel(io, scenario);
   io.Sub("phases", true, [&](const Io& sub) { BindPhases(sub, scenario); });
   io.Sub("checks", true, [&](const Io& sub) {
     sub.Number("search_one_seed_in", 0, 1'000'000, &scenario->search_one_seed_in);

@@ -6,6 +6,7 @@
 #include "core/base/status_macros.h"
 #include "net/node/settings/text_file.h"
 #include "scenarios/bind.h"
+#include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
 #include "scenarios/writer.h"
 
@@ -48,7 +49,7 @@ absl::StatusOr<FailureFile> ParseFailure(std::string_view text, const std::strin
 }
 
 absl::StatusOr<FailureFile> LoadFailure(const std::string& path) {
-  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(path));
+  ASSIGN_OR_RETURN(const std::string text, ReadText(path));
   return ParseFailure(text, path);
 }
 

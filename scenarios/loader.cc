@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <sstream>
 #include <utility>
 
 #include "absl/status/status.h"
@@ -53,8 +55,16 @@ absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::st
   return scenario;
 }
 
+absl::StatusOr<std::string> ReadText(const std::string& path) {
+  std::ifstream in(path, std::ios::binary);
+  std::ostringstream text;
+  text << in.rdbuf();
+  if (!in) return absl::NotFoundError(path + ": cannot be read");
+  return text.str();
+}
+
 absl::StatusOr<sim::Scenario> LoadScenario(const std::string& path) {
-  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(path));
+  ASSIGN_OR_RETURN(const std::string text, ReadText(path));
   return ParseScenario(text, path);
 }
 

@@ -16,6 +16,9 @@ namespace paxosstore::scenarios {
 // 1..1000".
 absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::string& file);
 
+// Returns the contents of a file, or NotFound with the path if it cannot be read.
+absl::StatusOr<std::string> ReadText(const std::string& path);
+
 absl::StatusOr<sim::Scenario> LoadScenario(const std::string& path);
 
 // Returns the scenario files (*.textproto) of a folder and of its direct subfolders, in the order

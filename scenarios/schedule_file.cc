@@ -2,6 +2,7 @@
 
 #include "core/base/status_macros.h"
 #include "net/node/settings/text_file.h"
+#include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
 
 namespace paxosstore::scenarios {
@@ -69,7 +70,7 @@ absl::StatusOr<sim::Schedule> ParseSchedule(std::string_view text, const std::st
 }
 
 absl::StatusOr<sim::Schedule> LoadSchedule(const std::string& path) {
-  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(path));
+  ASSIGN_OR_RETURN(const std::string text, ReadText(path));
   return ParseSchedule(text, path);
 }
 

@@ -1,7 +1,7 @@
 paxosstore_library(sim_base PLANTED
   SOURCES kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_clock.cc disk/ext4_journal.cc disk/sim_disk.cc disk/sim_disk_damage.cc
     disk/sim_disk_directory.cc disk/sim_disk_file.cc disk/sim_disk_pages.cc disk/sim_disk_remains.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
-    kernel/sim_executor.cc kernel/sim_random.cc
+    kernel/sim_executor.cc kernel/sim_random.cc network/address_table.cc
   PLANTED_SOURCES disk/sim_disk_crash.cc network/sim_network.cc
   LINK core_runtime absl::btree absl::flat_hash_map absl::function_ref absl::inlined_vector absl::status absl::statusor
     paxosstore::isal)
@@ -10,6 +10,8 @@ add_subdirectory(streams)
 add_subdirectory(faults)
 add_subdirectory(trace)
 add_subdirectory(check)
+add_subdirectory(process)
+add_subdirectory(system)
 add_subdirectory(store/reference)
 add_subdirectory(store/history)
 add_subdirectory(store/oracles)
@@ -21,10 +23,13 @@ add_subdirectory(store/monitors)
 add_subdirectory(store/probe)
 add_subdirectory(store/workload)
 add_subdirectory(store/faults)
+add_subdirectory(store/clients)
+add_subdirectory(store/nodes)
+add_subdirectory(store/operator)
+add_subdirectory(store/mistakes)
 add_subdirectory(store/trace)
 add_subdirectory(store/run)
 add_subdirectory(shrink)
-add_subdirectory(process)
 add_subdirectory(test)
 add_subdirectory(posix)
 if(TARGET rapidcheck AND TARGET GTest::gtest)

@@ -1,17 +1,12 @@
 #include "net/admin/backup_file.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <cstdlib>
-#include <cstring>
-#include <filesystem>
 #include <utility>
 
+#include "absl/strings/str_format.h"
 #include "core/base/codec.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
+#include "core/runtime/files.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -21,45 +16,30 @@ constexpr char kBatchRecord = 'b', kObjectRecord = 'o', kMissingRecord = 'm', kE
 constexpr size_t kRecordHeadBytes = 5, kRecordChecksumBytes = 8;
 // No valid record is this long. A damaged length must not make the reader allocate gigabytes.
 constexpr uint32_t kRecordBytesMax = 256 << 20;
+constexpr size_t kBackupBufferBytes = 64 << 10;
 
-absl::Status FileError(const std::string& path) {
-  return absl::UnavailableError(path + ": " + std::strerror(errno));
-}
-
-// Appends `count` bytes to `bytes`. Returns false if the file has fewer.
-bool AppendFromFile(std::FILE* file, size_t count, std::string& bytes) {
-  bytes.resize(bytes.size() + count);
-  return std::fread(bytes.data() + bytes.size() - count, 1, count, file) == count;
-}
-
-absl::Status SyncFolderOf(const std::string& path) {
-  const std::string folder = std::filesystem::path(path).parent_path();
-  const int descriptor = open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_DIRECTORY);
-  const absl::Status status =
-      descriptor >= 0 && fsync(descriptor) == 0 ? absl::OkStatus() : FileError(path);
-  if (descriptor >= 0) close(descriptor);
-  return status;
+absl::Status CheckNameIsFree(FileSystem& files, const std::string& path) {
+  if (!files.Stat(path).ok()) return absl::OkStatus();
+  return absl::AlreadyExistsError(path + ": already exists, and will not be overwritten");
 }
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<BackupWriter>> BackupWriter::Create(const std::string& path) {
-  if (access(path.c_str(), F_OK) == 0)
-    return absl::AlreadyExistsError(path + ": already exists, and will not be overwritten");
-  std::string temporary = path + ".partial-XXXXXX";
-  const int descriptor = mkstemp(temporary.data());
-  if (descriptor < 0) return FileError(path);
-  std::unique_ptr<BackupWriter> writer(new BackupWriter());
-  writer->path_ = path;
-  writer->temporary_ = std::move(temporary);
-  writer->file_.reset(fdopen(descriptor, "wb"));
-  if (writer->file_ == nullptr || std::fputs(kBackupMagic.data(), writer->file_.get()) < 0)
-    return FileError(path);
+absl::StatusOr<std::unique_ptr<BackupWriter>> BackupWriter::Create(System& system,
+                                                                   const std::string& path) {
+  FileSystem& files = system.files();
+  RETURN_IF_ERROR(CheckNameIsFree(files, path));
+  const std::string temporary =
+      absl::StrFormat("%s.partial-%08x", path, system.NewRandom()->Next(Draw::kClient) >> 32);
+  std::unique_ptr<BackupWriter> writer(new BackupWriter(&files, path));
+  ASSIGN_OR_RETURN(writer->file_, files.Open(temporary, FileSystem::Access::kCreatePrivate));
+  writer->unfinished_ = temporary;
+  writer->buffer_ = kBackupMagic;
   return writer;
 }
 
 BackupWriter::~BackupWriter() {
-  if (!temporary_.empty()) unlink(temporary_.c_str());
+  if (!unfinished_.empty()) files_->Remove(unfinished_).IgnoreError();
 }
 
 absl::Status BackupWriter::Add(const BackupObject& object) {
@@ -69,12 +49,14 @@ absl::Status BackupWriter::Add(const BackupObject& object) {
 
 absl::StatusOr<uint64_t> BackupWriter::Finish() {
   RETURN_IF_ERROR(WriteRecord(kEndRecord, ""));
-  if (std::fflush(file_.get()) != 0 || fsync(fileno(file_.get())) != 0 ||
-      std::rename(temporary_.c_str(), path_.c_str()) != 0) {
-    return FileError(path_);
-  }
-  temporary_.clear();
-  RETURN_IF_ERROR(SyncFolderOf(path_));
+  if (!buffer_.empty()) RETURN_IF_ERROR(file_->Append(buffer_));
+  RETURN_IF_ERROR(file_->Sync());
+  // Another backup may have taken the name while this one was written.
+  RETURN_IF_ERROR(CheckNameIsFree(*files_, path_));
+  RETURN_IF_ERROR(files_->Rename(unfinished_, path_));
+  unfinished_ = path_;
+  RETURN_IF_ERROR(files_->SyncDirectory(DirectoryOf(path_)));
+  unfinished_.clear();
   return checksum_;
 }
 
@@ -84,17 +66,18 @@ absl::Status BackupWriter::WriteRecord(char kind, std::string_view content) {
   record += content;
   checksum_ = model::ExtendChecksum(checksum_, record);
   PutFixed64(record, checksum_);
-  const bool written = std::fwrite(record.data(), 1, record.size(), file_.get()) == record.size();
-  return written ? absl::OkStatus() : FileError(path_);
+  buffer_ += record;
+  if (buffer_.size() < kBackupBufferBytes) return absl::OkStatus();
+  return file_->Append(std::exchange(buffer_, {}));
 }
 
-absl::StatusOr<BackupReader> BackupReader::Open(const std::string& path) {
+absl::StatusOr<BackupReader> BackupReader::Open(FileSystem& files, const std::string& path) {
   BackupReader reader;
   reader.path_ = path;
-  reader.file_.reset(std::fopen(path.c_str(), "rb"));
-  if (reader.file_ == nullptr) return FileError(path);
-  std::string magic;
-  if (!AppendFromFile(reader.file_.get(), kBackupMagic.size(), magic) || magic != kBackupMagic)
+  ASSIGN_OR_RETURN(reader.file_, files.Open(path, FileSystem::Access::kRead));
+  ASSIGN_OR_RETURN(const std::string magic, reader.file_->Read(kBackupMagic.size()));
+  reader.next_offset_ = magic.size();
+  if (magic != kBackupMagic)
     return absl::InvalidArgumentError(
         path + ": is not a `paxosctl backup` file that this version can read");
   return reader;
@@ -113,9 +96,9 @@ absl::StatusOr<std::optional<BackupObject>> BackupReader::Next() {
       return std::optional(std::move(object));
     } else if (kind != kEndRecord || !object.batches.empty()) {
       return Damaged("unexpected record");
-    } else if (std::fgetc(file_.get()) != EOF) {
-      return Damaged("unexpected bytes after the end");
     } else {
+      ASSIGN_OR_RETURN(const std::string rest, file_->Read(1));
+      if (!rest.empty()) return Damaged("unexpected bytes after the end");
       ended_ = true;
     }
   }
@@ -123,16 +106,16 @@ absl::StatusOr<std::optional<BackupObject>> BackupReader::Next() {
 }
 
 absl::StatusOr<char> BackupReader::ReadRecord(std::string* content) {
-  offset_ = static_cast<uint64_t>(ftello(file_.get()));
-  std::string record, checksum;
-  if (!AppendFromFile(file_.get(), kRecordHeadBytes, record))
-    return Damaged("the file is incomplete");
+  offset_ = next_offset_;
+  ASSIGN_OR_RETURN(std::string record, file_->Read(kRecordHeadBytes));
+  if (record.size() < kRecordHeadBytes) return Damaged("the file is incomplete");
   const uint32_t length = Decoder(std::string_view(record).substr(1)).Fixed32();
   if (length > kRecordBytesMax) return Damaged("impossible length");
-  if (!AppendFromFile(file_.get(), length, record) ||
-      !AppendFromFile(file_.get(), kRecordChecksumBytes, checksum)) {
-    return Damaged("the file is incomplete");
-  }
+  ASSIGN_OR_RETURN(const std::string rest, file_->Read(length + kRecordChecksumBytes));
+  if (rest.size() < length + kRecordChecksumBytes) return Damaged("the file is incomplete");
+  next_offset_ += record.size() + rest.size();
+  record.append(rest, 0, length);
+  const std::string_view checksum = std::string_view(rest).substr(length);
   checksum_ = model::ExtendChecksum(checksum_, record);
   if (Decoder(checksum).Fixed64() != checksum_) return Damaged("checksum mismatch");
   content->assign(record, kRecordHeadBytes);

@@ -13,14 +13,15 @@
 #define PAXOSSTORE_NET_ADMIN_BACKUP_FILE_H_
 
 #include <cstdint>
-#include <cstdio>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::admin {
 
@@ -31,17 +32,14 @@ struct BackupObject {
   bool missing = false;
 };
 
-struct FileCloser {
-  void operator()(std::FILE* file) const { std::fclose(file); }
-};
-
 // Writes a backup file. The file gets its final name only when it is complete and durable, and only
 // its owner may read it.
 class BackupWriter {
  public:
   // Starts a backup file that will be named `path`. Returns AlreadyExists if there is a file at
   // `path`. Other errors name the file and the cause.
-  static absl::StatusOr<std::unique_ptr<BackupWriter>> Create(const std::string& path);
+  static absl::StatusOr<std::unique_ptr<BackupWriter>> Create(System& system,
+                                                              const std::string& path);
   ~BackupWriter();
 
   [[nodiscard]] absl::Status Add(const BackupObject& object);
@@ -49,11 +47,16 @@ class BackupWriter {
   absl::StatusOr<uint64_t> Finish();
 
  private:
-  BackupWriter() = default;
+  BackupWriter(FileSystem* files, std::string path) : files_(files), path_(std::move(path)) {}
   absl::Status WriteRecord(char kind, std::string_view content);
 
-  std::string path_, temporary_;
-  std::unique_ptr<std::FILE, FileCloser> file_;
+  FileSystem* const files_;
+  const std::string path_;
+  // The name of the file until Finish has succeeded, and empty afterwards. The destructor removes
+  // it.
+  std::string unfinished_;
+  std::unique_ptr<SequentialFile> file_;
+  std::string buffer_;  // the bytes that have not been appended to the file yet
   uint64_t checksum_ = 0;
 };
 
@@ -61,7 +64,7 @@ class BackupReader {
  public:
   // Opens the backup file at `path`. Returns InvalidArgument if the file is not a backup in a
   // format that this binary reads.
-  static absl::StatusOr<BackupReader> Open(const std::string& path);
+  static absl::StatusOr<BackupReader> Open(FileSystem& files, const std::string& path);
 
   // Returns the next object, or nothing after the last one. DataLoss, with the offset, if the file
   // is damaged or incomplete.
@@ -76,9 +79,9 @@ class BackupReader {
   absl::Status Damaged(const std::string& what) const;
 
   std::string path_;
-  std::unique_ptr<std::FILE, FileCloser> file_;
-  // The byte offset in the file of the record that was read last.
-  uint64_t offset_ = 0;
+  std::unique_ptr<SequentialFile> file_;
+  // The byte offset in the file of the record that was read last, and of the next one.
+  uint64_t offset_ = 0, next_offset_ = 0;
   uint64_t checksum_ = 0;
   bool ended_ = false;
 };

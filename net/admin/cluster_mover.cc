@@ -4,20 +4,21 @@
 #include <iterator>
 #include <optional>
 #include <set>
-#include <thread>
 #include <utility>
 #include <vector>
 
 #include "absl/strings/strip.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
 
 namespace paxosstore::admin {
 namespace {
 
-using Steady = std::chrono::steady_clock;
-
-constexpr std::chrono::milliseconds kAskEvery{50};
+constexpr Duration kAskEvery = Milliseconds(50);
+// The progress of a finished move. Progress is an integer, because it decides when a move times
+// out.
+constexpr uint64_t kMoveComplete = 1 << 30;
 // Few shards move at once, because each state transfer takes capacity away from clients.
 constexpr size_t kShardsAtOnce = 2;
 
@@ -63,29 +64,29 @@ class ShardMove {
       before_ = std::exchange(seen_, left);
     }
     const std::optional<MemberChange> change = target_->NextChange(now().configuration);
+    if (!change.has_value() && PLANTED_BUG(kMoverSkipsLastTransfer)) return absl::OkStatus();
     // A node gives up slots only when the remaining members hold all data.
     if (!change.has_value() || change->kind != MemberChange::Kind::kAdd)
       RETURN_IF_ERROR(AwaitTakeover());
     if (!change.has_value()) return absl::OkStatus();
+    if (left < distance_ && PLANTED_BUG(kMoverStopsAfterOneStep)) return absl::OkStatus();
     RETURN_IF_ERROR(AskFor(*change));
     return absl::UnavailableError("the membership has just changed");
   }
 
-  // Returns the progress, from 0 to 1.
-  double Done() const {
-    double taken = 1;
+  // Returns the progress, from 0 to kMoveComplete.
+  uint64_t Done() const {
+    uint64_t taken = kMoveComplete;
     uint64_t all = 1;
     for (const NodeId node : now().configuration.Nodes()) all = std::max(all, Of(node).objects);
     for (const NodeId node : now().configuration.Nodes()) {
       if (Stays(node) && (*survey_)[node].view.ok() && !WorkLeft(*survey_, shard_, node).empty()) {
-        taken =
-            std::min(taken, static_cast<double>(Of(node).objects_taken) / static_cast<double>(all));
+        taken = std::min(taken, Of(node).objects_taken * kMoveComplete / all);
       }
     }
     if (distance_ == 0) return taken;
-    const double left =
-        static_cast<double>(seen_) + (1 - taken) * static_cast<double>(before_ - seen_);
-    return 1 - left / static_cast<double>(distance_);
+    const uint64_t left = seen_ * kMoveComplete + (kMoveComplete - taken) * (before_ - seen_);
+    return kMoveComplete - left / distance_;
   }
 
  private:
@@ -114,8 +115,16 @@ class ShardMove {
   }
 
   absl::Status AwaitTakeover() const {
-    if (!now().configuration.changed()) return absl::OkStatus();
     std::vector<NodeId> done;
+    if (!now().configuration.changed()) {
+      // There is no state transfer, but a minority may have missed all membership changes.
+      for (const NodeId node : now().configuration.Nodes()) {
+        if ((*survey_)[node].view.ok()) done.push_back(node);
+      }
+      return IsQuorum(done, now().configuration)
+                 ? absl::OkStatus()
+                 : absl::UnavailableError("too few members answer to confirm the membership");
+    }
     for (const NodeId node : now().configuration.Nodes()) {
       const bool is_up = (*survey_)[node].view.ok();
       const std::string left = is_up ? WorkLeft(*survey_, shard_, node) : "is down";
@@ -136,7 +145,7 @@ class ShardMove {
     const Survey::Asked& asked = (*survey_)[to];
     if (!asked.view.ok()) return absl::UnavailableError("node " + ToString(to) + " is down");
     const absl::StatusOr<std::string> answer =
-        AskNode(asked.node.host, asked.node.resp_port, words);
+        AskNode(survey_->system(), asked.node.host, asked.node.resp_port, words);
     absl::string_view text = answer.status().message();
     if (answer.ok()) return answer;
     if (absl::ConsumePrefix(&text, "ERR ")) return absl::FailedPreconditionError(text);
@@ -149,7 +158,8 @@ class ShardMove {
   absl::StatusOr<std::string> Prepare(NodeId id) const {
     if (!now().Has(id)) return Say(id, "PREPARE");
     const NodeConfig::Node& node = (*survey_)[id].node;
-    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+    const absl::StatusOr<NodeInfo> info =
+        NodeInfo::Ask(survey_->system(), node.host, node.resp_port);
     if (info.ok() && info->Number("disk_full") == 0) return "0";
     return absl::UnavailableError("node " + ToString(id) +
                                   (info.ok() ? " reports that its disk is full" : " is down"));
@@ -223,20 +233,22 @@ std::string WorkLeft(const Survey& survey, size_t shard, NodeId node) {
   return own.taken_over ? "" : "has transferred " + std::to_string(own.objects_taken) + " objects";
 }
 
-absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout, Survey* survey) {
+absl::Status MoveTo(const Layout& target, Duration timeout, Survey* survey) {
   std::vector<ShardMove> moves;
   for (size_t shard = 0; shard < survey->shards().size(); ++shard)
     moves.emplace_back(&target, survey, shard);
   std::vector<bool> had_work;
-  for (const ShardMove& move : moves) had_work.push_back(move.Done() < 1);
-  ProgressLine progress(std::chrono::seconds(2));
-  double last_done = 0;
-  Steady::time_point advanced_at = Steady::now();
+  for (const ShardMove& move : moves) had_work.push_back(move.Done() < kMoveComplete);
+  System& system = survey->system();
+  const Clock& clock = system.clock();
+  ProgressLine progress(system.console(), clock, Seconds(2));
+  uint64_t last_done = 0;
+  Instant advanced_at = clock.Now();
   for (;; survey->AskAgain()) {
     std::vector<std::string> awaited;
-    double done = 0, all = 0;
+    uint64_t done = 0, all = 0;
     for (size_t shard = 0; shard < moves.size(); ++shard) {
-      if (had_work[shard]) done += moves[shard].Done(), all += 1;
+      if (had_work[shard]) done += moves[shard].Done(), all += kMoveComplete;
       if (awaited.size() == kShardsAtOnce) continue;
       const absl::Status step = moves[shard].Step();
       if (step.ok()) continue;
@@ -244,10 +256,13 @@ absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout, Survey* 
       awaited.push_back("shard " + std::to_string(shard) + ": " + std::string(step.message()));
     }
     if (awaited.empty()) return absl::OkStatus();
-    if (std::exchange(last_done, done) != done) advanced_at = Steady::now();
-    if (Steady::now() - advanced_at > timeout) return absl::DeadlineExceededError(awaited.front());
-    if (progress.IsDue()) progress.Show(awaited.front(), done / std::max(all, 1.0));
-    std::this_thread::sleep_for(kAskEvery);
+    if (std::exchange(last_done, done) != done) advanced_at = clock.Now();
+    if (clock.Now() - advanced_at > timeout) return absl::DeadlineExceededError(awaited.front());
+    if (progress.IsDue()) {
+      progress.Show(awaited.front(),
+                    static_cast<double>(done) / static_cast<double>(std::max(all, kMoveComplete)));
+    }
+    system.Sleep(kAskEvery);
   }
 }
 

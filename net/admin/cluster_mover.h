@@ -3,11 +3,11 @@
 #ifndef PAXOSSTORE_NET_ADMIN_CLUSTER_MOVER_H_
 #define PAXOSSTORE_NET_ADMIN_CLUSTER_MOVER_H_
 
-#include <chrono>
 #include <string>
 
 #include "absl/status/status.h"
 #include "core/cluster/layout.h"
+#include "core/runtime/time.h"
 #include "net/admin/cluster_view.h"
 
 namespace paxosstore::admin {
@@ -24,8 +24,7 @@ std::string WorkLeft(const Survey& survey, size_t shard, NodeId node);
 // Moves the cluster to `target` and prints the progress. Returns when all members that are up hold
 // all their data. DeadlineExceeded if there is no progress within the `timeout`; Aborted
 // if somebody else changes the members; FailedPrecondition if a node refuses permanently.
-[[nodiscard]] absl::Status MoveTo(const Layout& target, std::chrono::seconds timeout,
-                                  Survey* survey);
+[[nodiscard]] absl::Status MoveTo(const Layout& target, Duration timeout, Survey* survey);
 
 }  // namespace paxosstore::admin
 

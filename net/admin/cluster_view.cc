@@ -1,7 +1,7 @@
 #include "net/admin/cluster_view.h"
 
 #include <algorithm>
-#include <future>
+#include <memory>
 #include <optional>
 #include <sstream>
 #include <utility>
@@ -9,6 +9,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::admin {
@@ -62,7 +63,7 @@ std::string AddressOf(const NodeConfig::Node& node) {
   return node.host.empty() ? "?" : node.host + ":" + std::to_string(node.resp_port);
 }
 
-absl::StatusOr<ClusterView> ClusterView::At(const std::string& address) {
+absl::StatusOr<ClusterView> ClusterView::At(System& system, const std::string& address) {
   const size_t colon = address.rfind(':');
   uint32_t port = 0;
   if (colon == std::string::npos || !absl::SimpleAtoi(address.substr(colon + 1), &port) ||
@@ -70,15 +71,16 @@ absl::StatusOr<ClusterView> ClusterView::At(const std::string& address) {
     return absl::InvalidArgumentError(address +
                                       ": expected the client address of a node, as host:port");
   }
-  absl::StatusOr<ClusterView> view =
-      At(NodeConfig::Node{NodeId(), address.substr(0, colon), 0, static_cast<uint16_t>(port)});
+  absl::StatusOr<ClusterView> view = At(
+      system, NodeConfig::Node{NodeId(), address.substr(0, colon), 0, static_cast<uint16_t>(port)});
   if (view.ok()) return view;
   return absl::UnavailableError(address + ": " + std::string(view.status().message()));
 }
 
-absl::StatusOr<ClusterView> ClusterView::At(const NodeConfig::Node& node) {
+absl::StatusOr<ClusterView> ClusterView::At(System& system, const NodeConfig::Node& node) {
   ClusterView view;
-  ASSIGN_OR_RETURN(view.info, NodeInfo::Ask(node.host, node.resp_port, {"CLUSTER", "MEMBERS"}));
+  ASSIGN_OR_RETURN(view.info,
+                   NodeInfo::Ask(system, node.host, node.resp_port, {"CLUSTER", "MEMBERS"}));
   if (node.id != NodeId() && node.id != view.self())
     return absl::UnavailableError("node " + ToString(view.self()) + " answers there");
   const uint64_t shards = view.info.Number("shards");
@@ -104,21 +106,32 @@ std::set<NodeId> ClusterView::Known() const {
   return nodes;
 }
 
-absl::StatusOr<Survey> Survey::From(const std::string& address) {
-  ASSIGN_OR_RETURN(ClusterView first, ClusterView::At(address));
-  return Survey(std::move(first));
+absl::StatusOr<Survey> Survey::From(System& system, const std::string& address) {
+  ASSIGN_OR_RETURN(ClusterView first, ClusterView::At(system, address));
+  return Survey(system, std::move(first));
 }
 
-Survey::Survey(ClusterView first) : first_(std::move(first)), shards_(first_.shards) { AskAgain(); }
+Survey::Survey(System& system, ClusterView first)
+    : system_(&system), first_(std::move(first)), shards_(first_.shards) {
+  AskAgain();
+}
 
-void Survey::Include(const ClusterView& view) { Ask(view.Where(view.self())); }
+void Survey::Include(const ClusterView& view) {
+  Ask(view.Where(view.self()));
+  // The answer may show a newer configuration, if somebody else is changing the members.
+  if (!PLANTED_BUG(kSurveyMissesNewMember)) AskNewMembers();
+}
 
 void Survey::AskAgain() {
   const std::map<NodeId, Asked> before = std::exchange(asked_, {});
   for (const auto& [node, asked] : before) {
     if (!asked.node.host.empty()) Ask(asked.node);
   }
-  // The nodes that answer may know further members and their addresses.
+  AskNewMembers();
+}
+
+// The nodes that answer may know further members and their addresses.
+void Survey::AskNewMembers() {
   const auto where = [this](NodeId node) {
     NodeConfig::Node found = first_.Where(node);
     for (const auto& [other, asked] : asked_) {
@@ -139,7 +152,7 @@ void Survey::AskAgain() {
 
 void Survey::Ask(NodeConfig::Node node) {
   absl::StatusOr<ClusterView> view = absl::UnavailableError("its address is unknown");
-  if (!node.host.empty()) view = ClusterView::At(node);
+  if (!node.host.empty()) view = ClusterView::At(*system_, node);
   if (view.ok() && (view->cluster() != first_.cluster() || view->shards.size() != shards_.size())) {
     view = absl::UnavailableError("a node of another cluster answers there");
   }
@@ -168,33 +181,35 @@ std::set<NodeId> Survey::Former() const {
 
 std::map<NodeId, NodeConfig::Node> Survey::AskIdle() const {
   // Query all nodes in parallel, since each query of a node that is gone waits for the timeout.
-  std::map<std::string, std::future<absl::StatusOr<ClusterView>>> by_address;
+  std::map<std::string, absl::StatusOr<ClusterView>> by_address;
   const std::set<NodeId> members = Members();
   for (const auto& [member, asked] : asked_) {
     for (const NodeId id : asked.view.ok() ? asked.view->Known() : std::set<NodeId>()) {
-      const std::string address = AddressOf(asked.view->Where(id));
-      if (members.contains(id) || by_address.contains(address)) continue;
-      by_address[address] =
-          std::async(std::launch::async, [=] { return ClusterView::At(address); });
+      if (!members.contains(id)) by_address.try_emplace(AddressOf(asked.view->Where(id)));
     }
   }
+  std::vector<std::unique_ptr<Thread>> queries;
+  for (auto& query : by_address) {
+    queries.push_back(system_->StartThread(
+        [this, &query] { query.second = ClusterView::At(*system_, query.first); }));
+  }
+  queries.clear();  // waits for the answers
   std::map<NodeId, NodeConfig::Node> idle;
-  for (auto& [address, answer] : by_address) {
-    const absl::StatusOr<ClusterView> view = answer.get();
+  for (const auto& [address, view] : by_address) {
     if (view.ok() && view->cluster() == first_.cluster() && !members.contains(view->self()))
       idle[view->self()] = view->Where(view->self());
   }
   return idle;
 }
 
-absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
+absl::StatusOr<NodeConfig> LoadCurrentConfig(System& system, const std::string& file,
                                              std::map<NodeId, Holdings>* holdings,
                                              std::optional<Survey>* told) {
-  ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(file, std::nullopt));
+  ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(system, file, std::nullopt));
   for (const NodeConfig::Node& node : config.nodes) {
-    const absl::StatusOr<ClusterView> view = ClusterView::At(node);
+    const absl::StatusOr<ClusterView> view = ClusterView::At(system, node);
     if (!view.ok() || view->cluster() != config.cluster) continue;
-    const Survey survey(*view);
+    const Survey survey(system, *view);
     std::vector<NodeConfig::Node> members;
     for (const NodeId id : survey.Members()) {
       // The address in the file may be the only one that is reachable from this machine.

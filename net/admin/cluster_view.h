@@ -39,10 +39,10 @@ struct ShardView {
 struct ClusterView {
   // Asks the node whose client port is at `address` ("host:port") for its view of the cluster.
   // Returns InvalidArgument if the address is malformed, and Unavailable if there is no answer.
-  static absl::StatusOr<ClusterView> At(const std::string& address);
+  static absl::StatusOr<ClusterView> At(System& system, const std::string& address);
   // Asks `node` for its view of the cluster. Returns Unavailable if there is no answer, or if
   // `node.id` is not 0 and a different node answers.
-  static absl::StatusOr<ClusterView> At(const NodeConfig::Node& node);
+  static absl::StatusOr<ClusterView> At(System& system, const NodeConfig::Node& node);
 
   NodeId self() const { return NodeId(static_cast<uint32_t>(info.Number("node_id"))); }
   std::string cluster() const { return info.Text("cluster_name"); }
@@ -65,14 +65,15 @@ class Survey {
   };
 
   // Queries the node at `address`, the members that it knows, and the members that those know. The
-  // errors are those of ClusterView::At.
-  static absl::StatusOr<Survey> From(const std::string& address);
-  explicit Survey(ClusterView first);
+  // errors are those of ClusterView::At. `system` must outlive the survey.
+  static absl::StatusOr<Survey> From(System& system, const std::string& address);
+  Survey(System& system, ClusterView first);
   // Adds the node that reported `view` to the survey: queries it now and in every later AskAgain.
   void Include(const ClusterView& view);
   // Repeats the queries of all nodes, and also queries any newly discovered members.
   void AskAgain();
 
+  System& system() const { return *system_; }
   const ClusterView& first() const { return first_; }
   // Returns the newest known configuration of each shard.
   const std::vector<ShardView>& shards() const { return shards_; }
@@ -89,7 +90,9 @@ class Survey {
 
  private:
   void Ask(NodeConfig::Node node);
+  void AskNewMembers();
 
+  System* system_;
   ClusterView first_;
   std::vector<ShardView> shards_;
   std::map<NodeId, Asked> asked_;
@@ -108,7 +111,7 @@ struct Holdings {
 // Loads the configuration `file` like LoadConfig. If any listed node answers, replaces the node
 // list with the cluster's current members and addresses, and fills the optional outputs: `holdings`
 // with each member's shard counts, and `told` with the members' answers.
-absl::StatusOr<NodeConfig> LoadCurrentConfig(const std::string& file,
+absl::StatusOr<NodeConfig> LoadCurrentConfig(System& system, const std::string& file,
                                              std::map<NodeId, Holdings>* holdings = nullptr,
                                              std::optional<Survey>* told = nullptr);
 

@@ -3,11 +3,11 @@
 #ifndef PAXOSSTORE_NET_ADMIN_DATA_DIRECTORY_H_
 #define PAXOSSTORE_NET_ADMIN_DATA_DIRECTORY_H_
 
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::admin {
 
@@ -19,11 +19,7 @@ struct DataPath {
 
 // Finds the shard directories that `path` refers to. Returns NotFound unless `path` is a node's
 // data directory, a shard's directory or a file in a shard's directory.
-[[nodiscard]] absl::StatusOr<DataPath> ResolveDataPath(const std::string& path);
-
-// Returns the process id of the node that has locked this shard's directory, or nullopt if there is
-// none or the lock file cannot be opened.
-std::optional<int> NodeAtWork(const std::string& shard);
+[[nodiscard]] absl::StatusOr<DataPath> ResolveDataPath(System& system, const std::string& path);
 
 }  // namespace paxosstore::admin
 

@@ -1,40 +1,38 @@
 #include "net/admin/new_cluster.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <filesystem>
 #include <memory>
 #include <utility>
 
 #include "core/base/status_macros.h"
 #include "core/elements/element_batch.h"
-#include "net/asio/asio_executor.h"
-#include "net/asio/system_random.h"
+#include "core/runtime/files.h"
 #include "storage/open.h"
-#include "storage/posix/posix_disk.h"
 
 namespace paxosstore::admin {
 namespace {
 
-namespace fs = std::filesystem;
-
 // After this many bytes were written to a shard, the writer waits until they are durable.
 constexpr uint64_t kWrittenAtOnce = 16 << 20;
+constexpr size_t kCopiedAtOnce = 1 << 20;
 
 // The newly created store of one shard.
 class NewShard {
  public:
-  absl::Status Open(const std::string& folder) {
-    ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(folder, &loop_));
+  absl::Status Open(System& system, const std::string& folder) {
+    loop_ = system.NewLoop();
+    ASSIGN_OR_RETURN(disk_, system.files().OpenDisk(folder, loop_.get()));
     storage::StoreOptions options;
-    options.salt = net::SystemRandom().Next(Draw::kKnob);
+    options.spare_segments =
+        0;  // A node makes its own spares, so they need not be written and copied.
+    options.salt = system.NewRandom()->Next(Draw::kKnob);
     absl::Status opened;
-    ASSIGN_OR_RETURN(store_, storage::Open(disk_.get(), &loop_, options, [&](absl::Status status) {
+    ASSIGN_OR_RETURN(store_,
+                     storage::Open(disk_.get(), loop_.get(), options, [&](absl::Status status) {
                        opened = std::move(status);
-                       loop_.Stop();
+                       loop_->Stop();
                      }));
-    loop_.Run();
+    loop_->Run();
     return opened;
   }
 
@@ -59,9 +57,9 @@ class NewShard {
     absl::Status written;
     store_->WriteGenerations(generations, [&](absl::Status status) {
       written = std::move(status);
-      loop_.Stop();
+      loop_->Stop();
     });
-    loop_.Run();
+    loop_->Run();
     RETURN_IF_ERROR(written);
     return Flush();
   }
@@ -72,14 +70,14 @@ class NewShard {
     absl::Status durable;
     store_->Barrier([&](absl::Status status) {
       durable = std::move(status);
-      loop_.Stop();
+      loop_->Stop();
     });
-    loop_.Run();
+    loop_->Run();
     return durable;
   }
 
-  net::AsioExecutor loop_;
-  std::unique_ptr<storage::PosixDisk> disk_;
+  std::unique_ptr<EventLoop> loop_;
+  std::unique_ptr<Disk> disk_;
   std::unique_ptr<EntryStore> store_;
   uint64_t written_ = 0;
 };
@@ -105,39 +103,58 @@ std::string NodeFolder(const std::string& to, NodeId node) {
   return to + "/node-" + ToString(node);
 }
 
-absl::Status CopyToOthers(const DataIdentity& identity, const std::string& to) {
+// Copies a file, or a directory with all its contents. The copy is durable on return, but the
+// caller must sync the directory that holds the name `to`.
+absl::Status CopyTree(FileSystem& files, const std::string& from, const std::string& to) {
+  ASSIGN_OR_RETURN(const FileInfo info, files.Stat(from));
+  if (info.is_directory) {
+    RETURN_IF_ERROR(files.MakeDirectory(to));
+    ASSIGN_OR_RETURN(const std::vector<std::string> names, files.List(from));
+    for (const std::string& name : names)
+      RETURN_IF_ERROR(CopyTree(files, from + "/" + name, to + "/" + name));
+    return files.SyncDirectory(to);
+  }
+  ASSIGN_OR_RETURN(const auto source, files.Open(from, FileSystem::Access::kRead));
+  ASSIGN_OR_RETURN(const auto copy, files.Open(to, FileSystem::Access::kOverwrite));
+  for (;;) {
+    ASSIGN_OR_RETURN(const std::string piece, source->Read(kCopiedAtOnce));
+    if (piece.empty()) return copy->Sync();
+    RETURN_IF_ERROR(copy->Append(piece));
+  }
+}
+
+absl::Status CopyToOthers(System& system, const DataIdentity& identity, const std::string& to) {
+  FileSystem& files = system.files();
   const std::string first = NodeFolder(to, identity.members[0]);
-  std::error_code error;
+  RETURN_IF_ERROR(files.SyncDirectory(first));  // The stores have synced their own directories.
   for (const NodeId node : identity.members) {
     const std::string folder = NodeFolder(to, node);
-    if (folder != first) fs::copy(first, folder, fs::copy_options::recursive, error);
-    if (error) return absl::UnavailableError("cannot write " + folder + ": " + error.message());
+    if (folder != first) RETURN_IF_ERROR(CopyTree(files, first, folder));
   }
-  ::sync();
+  RETURN_IF_ERROR(files.SyncDirectory(to));
   // Write the identities last: no node accepts a directory that has data but no identity.
   for (const NodeId node : identity.members) {
     DataIdentity its = identity;
     its.node = node;
-    RETURN_IF_ERROR(WriteDataIdentity(NodeFolder(to, node), its));
+    RETURN_IF_ERROR(WriteDataIdentity(system, NodeFolder(to, node), its));
   }
   return absl::OkStatus();
 }
 
 }  // namespace
 
-absl::StatusOr<NewClusterReport> MakeNewCluster(const std::vector<CopiesOfShard>& copies,
+absl::StatusOr<NewClusterReport> MakeNewCluster(System& system,
+                                                const std::vector<CopiesOfShard>& copies,
                                                 const DataIdentity& identity,
                                                 const std::string& to) {
   const std::string first = NodeFolder(to, identity.members[0]);
-  std::error_code error;
-  fs::create_directories(first, error);
-  if (error) return absl::UnavailableError("cannot make " + first + ": " + error.message());
+  RETURN_IF_ERROR(MakeDirectories(system.files(), first));
   const Generations generations = NextGeneration(copies, identity);
   NewClusterReport report;
   const Placement placement = identity.MakePlacement();
   std::vector<NewShard> shards(placement.shards());
   for (size_t i = 0; i < shards.size(); ++i)
-    RETURN_IF_ERROR(shards[i].Open(first + "/shard-" + std::to_string(i)));
+    RETURN_IF_ERROR(shards[i].Open(system, first + "/shard-" + std::to_string(i)));
   for (const CopiesOfShard& old : copies) {
     RETURN_IF_ERROR(ForEachNewest(old, [&](const NewestObject& object) {
       if (object.unreadable) {
@@ -152,7 +169,7 @@ absl::StatusOr<NewClusterReport> MakeNewCluster(const std::vector<CopiesOfShard>
   }
   for (NewShard& shard : shards) RETURN_IF_ERROR(shard.Finish(generations));
   shards.clear();
-  RETURN_IF_ERROR(CopyToOthers(identity, to));
+  RETURN_IF_ERROR(CopyToOthers(system, identity, to));
   return report;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/system.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"
 
@@ -26,7 +27,8 @@ struct NewClusterReport {
 // Everything is durable on return. `copies` is indexed by the shards of the old cluster; the new
 // cluster may be sharded differently.
 [[nodiscard]] absl::StatusOr<NewClusterReport> MakeNewCluster(
-    const std::vector<CopiesOfShard>& copies, const DataIdentity& identity, const std::string& to);
+    System& system, const std::vector<CopiesOfShard>& copies, const DataIdentity& identity,
+    const std::string& to);
 
 }  // namespace paxosstore::admin
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
 #include "core/elements/element_batch.h"
@@ -89,7 +90,8 @@ class Finder {
     }
     for (const auto& [node, state] : states) {
       const bool fills_in = state.chosen == found_.entry && found_.value == nullptr;
-      if (state.chosen <= found_.entry && !fills_in) continue;
+      if (state.chosen <= found_.entry && !fills_in && !PLANTED_BUG(kRecoverTakesLastCopy))
+        continue;
       found_.entry = state.chosen;
       found_.value = state.chosen_value;
     }
@@ -106,7 +108,8 @@ class Finder {
     found_.unreadable = is_lost_ && found_.value == nullptr && votes.empty();
     const bool was_not_chosen = votes.size() == 1 && !is_lost_ && members_ != nullptr &&
                                 HaveAllReplicas(copies_, *members_, found_.name);
-    if (votes.empty() || was_not_chosen) return absl::OkStatus();
+    if (votes.empty() || was_not_chosen || PLANTED_BUG(kRecoverDropsAccepted))
+      return absl::OkStatus();
     found_.entry = found_.entry.Next();
     found_.value = ValueToAdopt({}, votes, [&](Ballot ballot) { return voters[ballot].size(); });
     found_.finished = true;
@@ -278,15 +281,16 @@ bool AreMajority(const CopiesOfShard& copies, const Configuration& initial_membe
   });
 }
 
-absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::string>& data_dirs) {
+absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(System& system,
+                                                      const std::vector<std::string>& data_dirs) {
   std::vector<CopiesOfShard> shards;
   std::optional<DataIdentity> first;
-  // For each shard, the first data directory that has a bootstrap id.
-  std::map<size_t, std::string> bootstrapped;
+  // For each shard, the first bootstrap id that was found, and the directory that has it.
+  std::map<size_t, std::pair<uint64_t, std::string>> bootstrapped;
   for (const std::string& data_dir : data_dirs) {
-    ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(data_dir));
+    ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(system, data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");
-    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(data_dir);
+    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(system, data_dir);
     if (identity.ok() && identity->shards != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +
                                         " of " + std::to_string(identity->shards) +
@@ -304,16 +308,20 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(const std::vector<std::str
     }
     shards.resize(path.shards.size());
     for (size_t i = 0; i < path.shards.size(); ++i) {
-      if (NodeAtWork(path.shards[i]).has_value()) {
+      if (system.files().LockHolder(path.shards[i]).has_value()) {
         return absl::FailedPreconditionError(data_dir +
                                              ": a running node is using this directory: stop it "
                                              "first; the other nodes keep serving");
       }
-      if (const std::optional<uint64_t> bootstrap = ReadBootstrapId(path.shards[i])) {
-        const std::string& other = bootstrapped.try_emplace(i, path.shards[i]).first->second;
-        if (ReadBootstrapId(other) != bootstrap) return BootstrappedApart(path.shards[i], other);
+      ASSIGN_OR_RETURN(const std::optional<uint64_t> bootstrap,
+                       ReadBootstrapId(system, path.shards[i]));
+      if (bootstrap.has_value()) {
+        const auto& [id, other] =
+            bootstrapped.try_emplace(i, *bootstrap, path.shards[i]).first->second;
+        if (id != *bootstrap) return BootstrappedApart(path.shards[i], other);
       }
-      ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy, ReplicaCopy::Open(path.shards[i], node));
+      ASSIGN_OR_RETURN(std::unique_ptr<ReplicaCopy> copy,
+                       ReplicaCopy::Open(system.files(), path.shards[i], node));
       shards[i].push_back(std::move(copy));
     }
   }

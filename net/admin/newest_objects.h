@@ -15,6 +15,7 @@
 #include "absl/status/statusor.h"
 #include "core/elements/element_overlay.h"
 #include "core/model/object_state.h"
+#include "core/runtime/system.h"
 #include "net/admin/replica_copy.h"
 
 namespace paxosstore::admin {
@@ -26,7 +27,7 @@ using CopiesOfShard = std::vector<std::unique_ptr<ReplicaCopy>>;
 // directories belong to different clusters, if a shard is missing, or if only other nodes hold a
 // shard.
 [[nodiscard]] absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(
-    const std::vector<std::string>& data_dirs);
+    System& system, const std::vector<std::string>& data_dirs);
 
 // Returns whether every slot of the shard has at least one copy that is complete and does not
 // predate the slot's last move between nodes.

@@ -8,16 +8,20 @@
 
 namespace paxosstore::admin {
 
-absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
+std::optional<std::string> NodePassword(const System& system) {
+  return system.Environment("REDISCLI_AUTH");
+}
+
+absl::StatusOr<std::string> AskNode(System& system, const std::string& host, uint16_t port,
                                     const std::vector<std::string>& words) {
-  net::RespClient client(host, port, Seconds(2));
-  // redis-cli uses the same variable. A wrong password shows in the reply to the actual command.
-  const char* const password = std::getenv("REDISCLI_AUTH");
-  if (password != nullptr) client.Call({"AUTH", password});
+  net::RespClient client(system, host, port, Seconds(2));
+  // A wrong password shows in the reply to the actual command.
+  const std::optional<std::string> password = NodePassword(system);
+  if (password.has_value()) client.Call({"AUTH", *password});
   const model::Reply reply = client.Call(words);
   if (reply.kind == model::Reply::Kind::kInteger) return std::to_string(reply.integer);
   if (reply.text.starts_with("NOAUTH")) {
-    return absl::UnavailableError(password == nullptr
+    return absl::UnavailableError(!password.has_value()
                                       ? "the node requires a password: set REDISCLI_AUTH"
                                       : "the password in REDISCLI_AUTH is wrong");
   }
@@ -25,9 +29,9 @@ absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
   return reply.text;
 }
 
-absl::StatusOr<NodeInfo> NodeInfo::Ask(const std::string& host, uint16_t port,
+absl::StatusOr<NodeInfo> NodeInfo::Ask(System& system, const std::string& host, uint16_t port,
                                        const std::vector<std::string>& words) {
-  ASSIGN_OR_RETURN(const std::string text, AskNode(host, port, words));
+  ASSIGN_OR_RETURN(const std::string text, AskNode(system, host, port, words));
   NodeInfo info;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {

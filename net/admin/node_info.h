@@ -4,23 +4,31 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::admin {
 
+// Returns the password for the nodes. It is in the variable REDISCLI_AUTH, which redis-cli uses
+// too.
+std::optional<std::string> NodePassword(const System& system);
+
 // Sends a command to a node and returns its reply: a string, or an integer in decimal. Unavailable,
 // with the reason, after an error or if there is no reply within two seconds.
-[[nodiscard]] absl::StatusOr<std::string> AskNode(const std::string& host, uint16_t port,
+[[nodiscard]] absl::StatusOr<std::string> AskNode(System& system, const std::string& host,
+                                                  uint16_t port,
                                                   const std::vector<std::string>& words);
 
 class NodeInfo {
  public:
   // Sends the command `words` to the node at `host` and `port`, and parses the reply, which must
   // consist of "name:value" lines like that of INFO.
-  [[nodiscard]] static absl::StatusOr<NodeInfo> Ask(const std::string& host, uint16_t port,
+  [[nodiscard]] static absl::StatusOr<NodeInfo> Ask(System& system, const std::string& host,
+                                                    uint16_t port,
                                                     const std::vector<std::string>& words = {
                                                         "INFO"});
 

@@ -12,12 +12,13 @@
 
 namespace paxosstore::admin {
 
-absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(const std::string& folder,
+absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(FileSystem& files,
+                                                               const std::string& folder,
                                                                NodeId node) {
   std::unique_ptr<ReplicaCopy> copy(new ReplicaCopy());
   copy->folder_ = folder;
   copy->node_ = node;
-  ASSIGN_OR_RETURN(copy->disk_, ReadOnlyDisk::Open(folder));
+  copy->disk_ = files.OpenReadOnlyDisk(folder);
   Disk* disk = copy->disk_.get();
   const ShardDirectory beside(disk, storage::IsStoreFile);
   copy->held_ = beside.HasReplica() && !beside.deleting();

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/file_system.h"
 #include "net/admin/no_executor.h"
-#include "net/admin/read_only_disk.h"
 #include "storage/engines/engine_set.h"
 #include "storage/entries/log_entry_store.h"
 
@@ -18,7 +18,8 @@ class ReplicaCopy {
   // Opens the shard directory `folder` read-only, and salvages whatever is readable in damaged
   // files. `node` is the node that wrote the data, if known. Returns FailedPrecondition if this
   // binary does not know the data format.
-  [[nodiscard]] static absl::StatusOr<std::unique_ptr<ReplicaCopy>> Open(const std::string& folder,
+  [[nodiscard]] static absl::StatusOr<std::unique_ptr<ReplicaCopy>> Open(FileSystem& files,
+                                                                         const std::string& folder,
                                                                          NodeId node = {});
 
   const EntryStore& entries() const { return *entries_; }
@@ -44,7 +45,7 @@ class ReplicaCopy {
   std::string folder_;
   NodeId node_;
   bool held_ = false, has_moved_ = false;
-  std::unique_ptr<ReadOnlyDisk> disk_;
+  std::unique_ptr<Disk> disk_;
   NoExecutor executor_;
   std::unique_ptr<EntryStore> entries_;
   std::unique_ptr<StorageEngine> engine_;

@@ -31,7 +31,10 @@ Instant SteadyNow() {
 }  // namespace
 
 AsioExecutor::AsioExecutor()
-    : context_(1), guard_(boost::asio::make_work_guard(context_)), timer_(context_) {}
+    : context_(1),
+      guard_(boost::asio::make_work_guard(context_)),
+      timer_(context_),
+      streams_(&context_, this) {}
 
 AsioExecutor::~AsioExecutor() {
   // Drop pending work before the context is destroyed, because the work may own sockets. Move it
@@ -143,7 +146,7 @@ void AsioExecutor::WaitForSockets() {
   } else {
     ArmTimer();
     sleeps_ = true;
-    if (mailbox_.empty()) context_.run_one();
+    if (mailbox_.empty() && !stop_) context_.run_one();
     sleeps_ = false;
   }
   polled_at_ = SteadyNow();

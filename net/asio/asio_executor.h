@@ -1,9 +1,9 @@
-// The event loop of one shard in production: an Executor over a Boost.Asio io_context that runs on
-// one thread.
+// The event loop of a real process: an EventLoop over a Boost.Asio io_context that runs on one
+// thread.
 //
-// The sockets of the shard use context(). Their handlers run between pieces of posted work. Any
-// thread may call Post and Stop (the disk's I/O thread answers through Post). Call After, Cancel
-// and the destructor only on the loop's thread, or while the loop is not running.
+// The completions of its streams run between pieces of posted work. Any thread may call Post and
+// Stop (the disk's I/O thread answers through Post). Call After, Cancel and the destructor only on
+// the loop's thread, or while the loop is not running.
 //
 // Work that one loop posts to another is handed over in a batch, before the posting loop polls its
 // sockets or after it has read them. Otherwise each request would wake the other thread. So a loop
@@ -21,13 +21,14 @@
 #include <utility>
 #include <vector>
 
-#include "core/runtime/executor.h"
+#include "core/runtime/event_loop.h"
+#include "net/asio/asio_streams.h"
 #include "net/asio/mailbox.h"
 #include "net/asio/timer_heap.h"
 
 namespace paxosstore::net {
 
-class AsioExecutor : public Executor {
+class AsioExecutor final : public EventLoop {
  public:
   AsioExecutor();
   ~AsioExecutor() override;
@@ -40,14 +41,11 @@ class AsioExecutor : public Executor {
   TimerId After(Duration delay, Work work) override;
   void Cancel(TimerId timer) override;
 
-  // Runs the loop on this thread until Stop. May be called again afterwards.
-  void Run();
-  // Makes Run return when the current callback ends; if the loop is not running, the next Run
-  // returns at once. Queued work is kept for a later Run. May be called from any thread, including
-  // the loop's own.
-  void Stop();
+  void Run() override;
+  void Stop() override;
+  AsioStreams& streams() override { return streams_; }
 
-  // Returns the io_context for sockets. Only one thread runs it.
+  // Returns the io_context that polls the sockets and signals. Only one thread runs it.
   boost::asio::io_context& context() { return context_; }
 
  private:
@@ -80,6 +78,7 @@ class AsioExecutor : public Executor {
   boost::asio::io_context context_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   boost::asio::steady_timer timer_;
+  AsioStreams streams_;
 };
 
 }  // namespace paxosstore::net

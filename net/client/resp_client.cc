@@ -24,9 +24,10 @@ Reply FromHiredis(const redisReply& from) {
 
 }  // namespace
 
-RespClient::RespClient(const std::string& host, uint16_t port, Duration timeout, Version version)
+RespClient::RespClient(System& system, const std::string& host, uint16_t port, Duration timeout,
+                       Version version)
     : timeout_(timeout),
-      stream_(host, port, timeout),
+      stream_(system, host, port, timeout),
       hiredis_(version == Version::kResp2 ? redisReaderCreate() : nullptr, redisReaderFree) {}
 
 std::optional<std::vector<Reply>> RespClient::Exchange(const std::vector<Words>& requests) {

@@ -30,8 +30,8 @@ class RespClient {
   enum class Version : uint8_t { kResp2, kResp3 };
 
   // Connects to the server; ok() reports whether that succeeded. `timeout` limits the connection
-  // attempt and each later call.
-  RespClient(const std::string& host, uint16_t port, Duration timeout,
+  // attempt and each later call. `system` must outlive the client.
+  RespClient(System& system, const std::string& host, uint16_t port, Duration timeout,
              Version version = Version::kResp2);
 
   // Sends the requests as a pipeline, and returns one reply for each, or nullopt after a failure.

@@ -1,15 +1,13 @@
 #include "net/client/store_client.h"
 
 #include <algorithm>
-#include <chrono>
 #include <optional>
-#include <random>
 #include <string_view>
-#include <thread>
 #include <utility>
 
 #include "absl/strings/numbers.h"
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/client/resp_client.h"
 
@@ -19,15 +17,8 @@ using model::Reply;
 
 namespace {
 
-std::chrono::nanoseconds ToStd(Duration duration) { return std::chrono::nanoseconds(duration.ns); }
-
 // Tokens are refetched this often, because the cluster's time may have been corrected meanwhile.
 constexpr Duration kFetchTokenAfter = Seconds(10);
-
-Instant SteadyNow() {
-  return Instant{
-      std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count()};
-}
 
 // Returns the token at the end of the error of an expired attempt, or 0 if there is none.
 uint64_t TokenIn(const std::string& error) {
@@ -50,15 +41,23 @@ std::vector<StoreClient::Words> Named(const StoreClient::Name& name, bool again,
 
 // Returns whether this error ends a request without revealing the outcome of its earlier attempts.
 bool IsFinalRefusal(std::string_view error) {
-  return error.starts_with("ERR not done") || error.starts_with("MOVED") ||
-         error.starts_with("NOAUTH");
+  return error.starts_with("ERR not done") || error.starts_with("NOAUTH");
+}
+
+// Returns the node that an error such as "MOVED 3999 10.0.0.2:7001" names, or nullopt.
+std::optional<StoreClientOptions::Node> RedirectionIn(std::string_view error) {
+  if (!error.starts_with("MOVED ")) return std::nullopt;
+  const std::string address(error.substr(error.rfind(' ') + 1));
+  const size_t colon = address.rfind(':');
+  uint32_t port = 0;
+  if (colon == address.npos || !absl::SimpleAtoi(address.substr(colon + 1), &port) ||
+      port > UINT16_MAX)
+    return std::nullopt;
+  return StoreClientOptions::Node{address.substr(0, colon), static_cast<uint16_t>(port)};
 }
 
 // Returns a random client id. It is positive, as CLIENT ONCE requires.
-uint64_t DrawClient() {
-  std::random_device random;
-  return (uint64_t{random()} << 31 | random() >> 1) + 1;
-}
+uint64_t DrawClient(System& system) { return (system.NewRandom()->Next(Draw::kClient) >> 2) + 1; }
 
 // Sends the requests. Returns the first error reply or, if there is none, the last reply.
 absl::StatusOr<Reply> Exchange(net::RespClient& node,
@@ -77,8 +76,8 @@ absl::StatusOr<Reply> AsTransaction(absl::StatusOr<Reply> reply, size_t commands
 
 }  // namespace
 
-StoreClient::StoreClient(StoreClientOptions options)
-    : options_(std::move(options)), client_(DrawClient()) {
+StoreClient::StoreClient(System& system, StoreClientOptions options)
+    : system_(&system), options_(std::move(options)), client_(DrawClient(system)) {
   CHECK(!options_.nodes.empty());
 }
 
@@ -100,7 +99,7 @@ absl::StatusOr<Reply> StoreClient::Begin(const std::vector<Words>& commands) {
 StoreClient::Name StoreClient::next() {
   if (noted_.has_value()) return *noted_;
   for (size_t tried = 0; tried < options_.nodes.size() && !Prepare().ok(); ++tried) MoveOn();
-  noted_ = Name{client_, sequence_ + 1, tokens_.At(SteadyNow())};
+  noted_ = Name{client_, sequence_ + 1, tokens_.At(Now())};
   return *noted_;
 }
 
@@ -110,8 +109,8 @@ absl::StatusOr<Reply> StoreClient::Finish(Name name, const std::vector<Words>& c
 
 absl::Status StoreClient::Prepare() {
   if (wire_ == nullptr) {
-    const StoreClientOptions::Node& node = options_.nodes[node_];
-    wire_ = std::make_unique<net::RespClient>(node.host, node.port, options_.timeout);
+    const StoreClientOptions::Node node = redirected_to_.value_or(options_.nodes[node_]);
+    wire_ = std::make_unique<net::RespClient>(*system_, node.host, node.port, options_.timeout);
     if (!wire_->ok()) return absl::UnavailableError(wire_->error());
     if (!options_.password.empty()) {
       ASSIGN_OR_RETURN(const Reply reply,
@@ -120,28 +119,31 @@ absl::Status StoreClient::Prepare() {
       if (reply.kind == Reply::Kind::kError) return absl::UnauthenticatedError(reply.text);
     }
   }
-  if (fetched_at_.has_value() && SteadyNow() - *fetched_at_ < kFetchTokenAfter)
-    return absl::OkStatus();
+  if (fetched_at_.has_value() && Now() - *fetched_at_ < kFetchTokenAfter) return absl::OkStatus();
   ASSIGN_OR_RETURN(const Reply token, Exchange(*wire_, {Words{"CLIENT", "TOKEN"}}));
-  fetched_at_ = SteadyNow();
+  fetched_at_ = Now();
   // An older node answers with an error.
   if (token.kind == Reply::Kind::kInteger)
     tokens_.Learn(static_cast<uint64_t>(token.integer), *fetched_at_);
   return absl::OkStatus();
 }
 
-void StoreClient::MoveOn() {
+void StoreClient::MoveOn(std::optional<StoreClientOptions::Node> named) {
   wire_ = nullptr;
-  node_ = (node_ + 1) % options_.nodes.size();
+  redirected_to_ = std::move(named);
+  if (!redirected_to_.has_value()) node_ = (node_ + 1) % options_.nodes.size();
 }
 
 // The token of a new request id may change only while it is certain that no attempt was executed.
 absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& commands, Use use) {
   bool again = use == Use::kBegun;  // an earlier attempt may have run, or may still run
   uint64_t offered = 0;             // the token in the reply to the last attempt
+  bool follows = false;             // this attempt follows the request's first redirection
+  uint32_t redirections = 0;
   std::string why;
   for (uint32_t attempt = 0; attempt < options_.attempts_max; ++attempt) {
-    if (attempt > 0 && offered == 0) std::this_thread::sleep_for(ToStd(options_.pause));
+    if (attempt > 0 && offered == 0 && !std::exchange(follows, false))
+      system_->Sleep(options_.pause);
     if (const absl::Status ready = offered == 0 ? Prepare() : absl::OkStatus(); !ready.ok()) {
       why = std::string(ready.message());
       MoveOn();
@@ -149,7 +151,7 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
       if (again) break;
       return Reply::Error(why);
     }
-    if (use == Use::kNew && !again) name.token = offered != 0 ? offered : tokens_.At(SteadyNow());
+    if (use == Use::kNew && !again) name.token = offered != 0 ? offered : tokens_.At(Now());
     offered = 0;
     const absl::StatusOr<Reply> reply = Exchange(*wire_, Named(name, again, commands));
     const bool is_error = reply.ok() && reply->kind == Reply::Kind::kError;
@@ -164,11 +166,15 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
     }
     if (again && IsFinalRefusal(error)) return absl::UnknownError(reply->text);
     const bool unknown = !reply.ok() || error.starts_with("UNKNOWN");
-    const bool refused = error.starts_with("OVERLOADED") || error.starts_with("CLUSTERDOWN");
+    const bool is_moved = error.starts_with("MOVED") && !PLANTED_BUG(kRestoreStopsAtRedirection);
+    const bool refused =
+        is_moved || error.starts_with("OVERLOADED") || error.starts_with("CLUSTERDOWN");
     if (!unknown && !refused) return reply;
     again |= unknown;
     why = reply.ok() ? reply->text : std::string(reply.status().message());
-    MoveOn();  // another node may succeed
+    // Further redirections mean that the nodes disagree, so they are followed after a pause.
+    follows = is_moved && ++redirections == 1;
+    MoveOn(RedirectionIn(error));  // another node may succeed
   }
   return again ? absl::UnknownError("no answer: " + why)
                : absl::UnavailableError("not done: " + why);

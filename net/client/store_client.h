@@ -1,12 +1,13 @@
 // A client for C++ programs. It may retry a command at another node without executing it twice.
 //
-//   StoreClient store({.nodes = {{"10.0.0.1", 7001}, {"10.0.0.2", 7001}, {"10.0.0.3", 7001}}});
+//   StoreClient store(net::RealSystem(),  // net/system/real_system.h
+//                     {.nodes = {{"10.0.0.1", 7001}, {"10.0.0.2", 7001}, {"10.0.0.3", 7001}}});
 //   absl::StatusOr<model::Reply> visits = store.Do({"INCR", "visits"});
 //
 // Each command gets a name (CLIENT ONCE, net/README.md), which the store keeps together with its
 // effect. When a reply is lost, the client retries at the next node under the same name, and gets
 // the original reply. The client itself fetches the tokens that names need. All keys of a command
-// must share one {tag}.
+// must share one {tag}. The client follows the redirection MOVED.
 //
 // Blocking, and not thread-safe: each thread needs a client of its own.
 #ifndef PAXOSSTORE_NET_CLIENT_STORE_CLIENT_H_
@@ -22,6 +23,7 @@
 #include "absl/status/statusor.h"
 #include "core/messages/token_clock.h"
 #include "core/model/reply.h"
+#include "core/runtime/system.h"
 #include "core/runtime/time.h"
 
 namespace paxosstore {
@@ -58,7 +60,8 @@ class StoreClient {
     uint64_t token = 0;
   };
 
-  explicit StoreClient(StoreClientOptions options);
+  // `system` must outlive the client.
+  StoreClient(System& system, StoreClientOptions options);
   ~StoreClient();
   StoreClient(const StoreClient&) = delete;
   StoreClient& operator=(const StoreClient&) = delete;
@@ -91,8 +94,11 @@ class StoreClient {
   // Connects to the current node if necessary, and fetches a token (the cluster time that requests
   // carry) if one is due. After an error, no command has been sent.
   absl::Status Prepare();
-  void MoveOn();
+  // Disconnects. The next attempt goes to `named`, or else to the next node of the options.
+  void MoveOn(std::optional<StoreClientOptions::Node> named = std::nullopt);
+  Instant Now() const { return system_->clock().Now(); }
 
+  System* const system_;
   const StoreClientOptions options_;
   const uint64_t client_;
   uint64_t sequence_ = 0;
@@ -102,6 +108,8 @@ class StoreClient {
   // When a token (the cluster's time) was last fetched; nullopt if one must be fetched now.
   std::optional<Instant> fetched_at_;
   size_t node_ = 0;  // index of the current node in options_.nodes
+  // The node that a redirection has named. If it is set, it is the current node instead.
+  std::optional<StoreClientOptions::Node> redirected_to_;
   // The connection to the current node; null while disconnected.
   std::unique_ptr<net::RespClient> wire_;
 };

@@ -1,36 +1,81 @@
 #include "net/client/tcp_stream.h"
 
-#include <chrono>
+#include <utility>
+#include <vector>
 
 namespace paxosstore::net {
+namespace {
 
-TcpStream::TcpStream(const std::string& host, uint16_t port, Duration timeout) {
+constexpr size_t kReceiveBytes = 16 << 10;
+
+}  // namespace
+
+TcpStream::TcpStream(System& system, const std::string& host, uint16_t port, Duration timeout)
+    : clock_(&system.clock()), buffer_(kReceiveBytes, '\0'), loop_(system.NewLoop()) {
   ExpireAfter(timeout);
-  socket_.connect(host, std::to_string(port));
-  boost::system::error_code ignored;
-  socket_.socket().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
+  std::vector<std::string> addresses = {host};
+  if (!IsNumericAddress(host)) {
+    const std::unique_ptr<Pending> look_up =
+        loop_->streams().LookUp(host, [&](absl::StatusOr<std::vector<std::string>> found) {
+          if (found.ok()) addresses = *found;
+          Complete(found.status());
+        });
+    if (!Await()) return;
+  }
+  for (const std::string& address : addresses) {
+    bool completed = false;
+    const std::unique_ptr<Pending> connect = loop_->streams().Connect(
+        {address, port}, [&](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+          completed = true;
+          if (stream.ok()) stream_ = std::move(*stream);
+          Complete(stream.status());
+        });
+    // An unreachable address also fails with DeadlineExceeded, but leaves time for the next one.
+    if (Await() || !completed) return;
+  }
 }
 
-void TcpStream::ExpireAfter(Duration timeout) {
-  socket_.expires_after(std::chrono::nanoseconds(timeout.ns));
-}
+void TcpStream::ExpireAfter(Duration timeout) { deadline_ = clock_->Now() + timeout; }
 
 bool TcpStream::Send(std::string_view bytes) {
-  socket_ << bytes << std::flush;
+  while (ok() && !bytes.empty()) {
+    const absl::StatusOr<size_t> written = stream_->TryWrite(bytes);
+    if (!written.ok()) {
+      status_ = written.status();
+    } else if (*written > 0) {
+      bytes.remove_prefix(*written);
+    } else {
+      stream_->WaitWritable([this](absl::Status status) { Complete(std::move(status)); });
+      Await();
+    }
+  }
   return ok();
 }
 
 bool TcpStream::Receive(std::string* input) {
-  if (socket_.peek() == std::char_traits<char>::eof()) return false;
-  std::string chunk(static_cast<size_t>(socket_.rdbuf()->in_avail()), '\0');
-  socket_.read(chunk.data(), static_cast<std::streamsize>(chunk.size()));
-  *input += chunk;
-  return true;
+  if (!ok()) return false;
+  stream_->Read(buffer_, [this, input](absl::StatusOr<size_t> count) {
+    if (!count.ok()) return Complete(count.status());
+    if (*count == 0)
+      return Complete(absl::UnavailableError("the server has closed the connection"));
+    input->append(buffer_, 0, *count);
+    Complete(absl::OkStatus());
+  });
+  return Await();
 }
 
-std::string TcpStream::error() const {
-  const bool closed = !socket_.error() || socket_.error() == boost::asio::error::eof;
-  return closed ? "the server has closed the connection" : socket_.error().message();
+bool TcpStream::Await() {
+  // This status stays unless the operation completes.
+  status_ = absl::DeadlineExceededError("Connection timed out");
+  const TimerId timer = loop_->After(deadline_ - clock_->Now(), [this] { loop_->Stop(); });
+  loop_->Run();
+  loop_->Cancel(timer);
+  return ok();
+}
+
+void TcpStream::Complete(absl::Status status) {
+  status_ = std::move(status);
+  loop_->Stop();
 }
 
 }  // namespace paxosstore::net

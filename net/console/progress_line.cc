@@ -1,27 +1,28 @@
 #include "net/console/progress_line.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 
 #include "absl/strings/str_format.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore {
 namespace {
 
 constexpr int kBarWidth = 20;
-constexpr std::chrono::milliseconds kRedrawEvery{200};
+constexpr Duration kRedrawEvery = Milliseconds(200);
 constexpr char kEraseLine[] = "\r\033[K";
 
 }  // namespace
 
-ProgressLine::ProgressLine(Clock::duration log_every)
-    : terminal_(::isatty(STDERR_FILENO) == 1), interval_(terminal_ ? kRedrawEvery : log_every) {}
+ProgressLine::ProgressLine(Console& console, const Clock& clock, Duration log_every)
+    : console_(&console),
+      clock_(&clock),
+      terminal_(console.IsTerminal(Console::Channel::kError)),
+      interval_(terminal_ ? kRedrawEvery : log_every) {}
 
 void ProgressLine::Show(const std::string& text, std::optional<double> done) {
-  shown_ = Clock::now();
+  shown_ = clock_->Now();
   std::string line = text;
   if (done.has_value()) {
     const double part = std::clamp(*done, 0.0, 1.0);
@@ -32,11 +33,11 @@ void ProgressLine::Show(const std::string& text, std::optional<double> done) {
       absl::StrAppendFormat(&line, ", %.0f s left", std::ceil(elapsed() * (1 - part) / part));
     }
   }
-  absl::FPrintF(stderr, "%s%s%s", terminal_ ? kEraseLine : "", line, terminal_ ? "" : "\n");
+  console_->PrintError(terminal_ ? kEraseLine + line : line + "\n");
 }
 
 void ProgressLine::Clear() const {
-  if (terminal_) std::fputs(kEraseLine, stderr);
+  if (terminal_) console_->PrintError(kEraseLine);
 }
 
 }  // namespace paxosstore

@@ -3,19 +3,20 @@
 #ifndef PAXOSSTORE_NET_CONSOLE_PROGRESS_LINE_H_
 #define PAXOSSTORE_NET_CONSOLE_PROGRESS_LINE_H_
 
-#include <chrono>
 #include <optional>
 #include <string>
 
+#include "core/runtime/clock.h"
+
 namespace paxosstore {
+
+class Console;
 
 class ProgressLine {
  public:
-  using Clock = std::chrono::steady_clock;
-
   // Creates a progress display. If standard error is not a terminal, a new line is due every
-  // `log_every`.
-  explicit ProgressLine(Clock::duration log_every = std::chrono::seconds(5));
+  // `log_every`. `console` and `clock` must outlive this object.
+  ProgressLine(Console& console, const Clock& clock, Duration log_every = Seconds(5));
   ~ProgressLine() { Clear(); }
   ProgressLine(const ProgressLine&) = delete;
   ProgressLine& operator=(const ProgressLine&) = delete;
@@ -25,17 +26,19 @@ class ProgressLine {
   void Show(const std::string& text, std::optional<double> done = std::nullopt);
   // Returns whether the refresh interval has passed since the last Show. A caller in a loop checks
   // this before it calls Show.
-  bool IsDue() const { return Clock::now() - shown_ >= interval_; }
+  bool IsDue() const { return clock_->Now() - shown_ >= interval_; }
   // Erases the line from a terminal, so that other output can follow.
   void Clear() const;
   // Returns the time since construction, in seconds.
-  double elapsed() const { return std::chrono::duration<double>(Clock::now() - began_).count(); }
+  double elapsed() const { return static_cast<double>((clock_->Now() - began_).ns) / 1e9; }
 
  private:
+  Console* const console_;
+  const Clock* const clock_;
   const bool terminal_;
-  const Clock::duration interval_;
-  const Clock::time_point began_ = Clock::now();
-  Clock::time_point shown_ = began_;
+  const Duration interval_;
+  const Instant began_ = clock_->Now();
+  Instant shown_ = began_;
 };
 
 }  // namespace paxosstore

@@ -10,8 +10,8 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "core/paxos/group.h"
+#include "core/runtime/files.h"
 #include "net/node/config.pb.h"
-#include "net/node/machine_memory.h"
 #include "net/node/settings/shard_settings.h"
 #include "net/node/settings/text_file.h"
 #include "net/server/password_hash.h"
@@ -160,8 +160,8 @@ void BindPeers(const Io& io, net::TcpNetworkOptions* network) {
 
 // Binds the settings that have a default. REQUIRES: `config->shards` is already set.
 template <typename Io>
-void BindSettings(const Io& io, bool any_size, NodeConfig* config) {
-  config->shard.resident_bytes_max = MachineMemory() / 8 / config->shards;
+void BindSettings(System& system, const Io& io, bool any_size, NodeConfig* config) {
+  config->shard.resident_bytes_max = system.limits().memory_bytes / 8 / config->shards;
   config->server.in_flight_max *= config->shards;
   io.Sub("resp", true, [config](const Io& in) { BindResp(in, &config->server); });
   io.Sub("peers", true, [config](const Io& in) { BindPeers(in, &config->network); });
@@ -172,7 +172,7 @@ void BindSettings(const Io& io, bool any_size, NodeConfig* config) {
   });
 }
 
-void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
+void Read(System& system, const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
           NodeConfig& config) {
   for (const char* required : {"cluster", "data_dir", "nodes"}) whole.Require(required);
   whole.Text("cluster", &config.cluster);
@@ -192,7 +192,7 @@ void Read(const FieldReader& whole, std::optional<uint32_t> self, bool any_size,
     in.Text("listen", &config.peer_listen);
     in.Text("secret_file", &config.secret_file);
   });
-  BindSettings(whole, any_size, &config);
+  BindSettings(system, whole, any_size, &config);
   // Replicas have their own heartbeats, which must not time out before the connection does.
   const Duration silence = config.network.heartbeat_every * config.network.silent_heartbeats_max;
   config.shard.silent_heartbeats_max = std::max(config.shard.silent_heartbeats_max,
@@ -231,30 +231,32 @@ Placement NodeConfig::MakePlacement() const {
   return Placement::Of(InitialMembersByZone(), shards);
 }
 
-absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
-                                       std::optional<uint32_t> self, bool any_size) {
+absl::StatusOr<NodeConfig> ParseConfig(System& system, const std::string& text,
+                                       const std::string& file, std::optional<uint32_t> self,
+                                       bool any_size) {
   config::Config message;
   NodeConfig config;
   config.file = file;
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& whole) {
-    Read(whole, self, any_size, config);
+    Read(system, whole, self, any_size, config);
   }));
   if (config.resp_listen.empty()) config.resp_listen = config.Self().host;
   if (config.peer_listen.empty()) config.peer_listen = config.Self().host;
   return config;
 }
 
-absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
-                                      bool any_size) {
-  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(file));
-  return ParseConfig(text, file, self, any_size);
+absl::StatusOr<NodeConfig> LoadConfig(System& system, const std::string& file,
+                                      std::optional<uint32_t> self, bool any_size) {
+  const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), file);
+  if (!text.ok()) return absl::NotFoundError(file + ": cannot be read");
+  return ParseConfig(system, *text, file, self, any_size);
 }
 
-std::string DefaultSettings() {
+std::string DefaultSettings(System& system) {
   config::Config message;
   NodeConfig config;
   message.set_shards(config.shards);
-  BindSettings(settings::FieldWriter(&message), false, &config);
+  BindSettings(system, settings::FieldWriter(&message), false, &config);
   std::string text;
   google::protobuf::TextFormat::PrintToString(message, &text);
   return text;

@@ -14,6 +14,7 @@
 #include "core/base/ids.h"
 #include "core/cluster/placement.h"
 #include "core/replica/shard.h"
+#include "core/runtime/system.h"
 #include "net/server/options.h"
 #include "net/transport/tcp_network.h"
 #include "storage/engines/engine_options.h"
@@ -33,6 +34,8 @@ struct NodeConfig {
     uint16_t metrics_port = 0;
   };
 
+  // The version of the program, which the node logs and reports in INFO.
+  std::string version;
   std::string file;
   std::string cluster;
   NodeId self;
@@ -84,14 +87,16 @@ struct NodeConfig {
 // Reads and checks a configuration file. Returns InvalidArgument with one line for each error, or
 // NotFound if the file cannot be read. `self` overrides the node id in the file. `any_size` relaxes
 // the limits on sizes and durations to those of a simulated node.
-absl::StatusOr<NodeConfig> LoadConfig(const std::string& file, std::optional<uint32_t> self,
-                                      bool any_size = false);
+absl::StatusOr<NodeConfig> LoadConfig(System& system, const std::string& file,
+                                      std::optional<uint32_t> self, bool any_size = false);
 // Like LoadConfig, but parses `text`. Errors use `file` as its name.
-absl::StatusOr<NodeConfig> ParseConfig(const std::string& text, const std::string& file,
-                                       std::optional<uint32_t> self, bool any_size = false);
+absl::StatusOr<NodeConfig> ParseConfig(System& system, const std::string& text,
+                                       const std::string& file, std::optional<uint32_t> self,
+                                       bool any_size = false);
 
-// Returns all settings that have a default, with their defaults, in the syntax of the file.
-std::string DefaultSettings();
+// Returns all settings that have a default, with their defaults on this machine, in the syntax of
+// the file.
+std::string DefaultSettings(System& system);
 
 }  // namespace paxosstore
 

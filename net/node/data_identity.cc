@@ -1,14 +1,18 @@
 #include "net/node/data_identity.h"
 
-#include <filesystem>
+#include <algorithm>
 #include <optional>
-#include <regex>
-#include <sstream>
 #include <string>
+#include <utility>
+#include <vector>
 
+#include "absl/strings/ascii.h"
 #include "absl/strings/numbers.h"
+#include "absl/strings/str_split.h"
+#include "absl/strings/strip.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
-#include "net/node/small_file.h"
+#include "core/runtime/files.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore {
@@ -52,33 +56,64 @@ Identity Parse(std::string text) {
   return identity;
 }
 
-bool HasShardDirectory(const std::string& folder) {
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
-    if (entry.path().filename().string().starts_with("shard-")) return true;
-  }
-  return false;
+absl::StatusOr<bool> HasShardDirectory(FileSystem& files, const std::string& folder) {
+  ASSIGN_OR_RETURN(const std::vector<std::string> names, files.List(folder));
+  return std::ranges::any_of(names, [](const auto& name) { return name.starts_with("shard-"); });
 }
 
-// A cluster name may contain any character, so it ends where the rest of the pattern matches.
-std::optional<DataIdentity> ParseWhose(const std::string& text) {
-  static const std::regex& form = *new std::regex(
-      "node (\\d+) of cluster '(.*?)'(?:, groups '\\d{1,2}')?, members((?: \\d+| /)+), shards "
-      "(\\d+)");
-  std::smatch part;
-  if (!std::regex_match(text, part, form)) return std::nullopt;
+absl::Status WriteIdentityFile(FileSystem& files, const std::string& folder,
+                               const std::string& text) {
+  const std::string path = folder + "/" + kFile;
+  if (PLANTED_BUG(kIdentityNotSynced)) {
+    ASSIGN_OR_RETURN(const auto file, files.Open(path, FileSystem::Access::kOverwrite));
+    return file->Append(text);
+  }
+  return ReplaceFile(files, path, text);
+}
+
+bool ParseDigits(absl::string_view text, uint32_t* number) {
+  return std::ranges::all_of(text, absl::ascii_isdigit) && absl::SimpleAtoi(text, number);
+}
+
+// Removes the last `label` and all that follows it from `*text`, and returns what followed it.
+// Returns nullopt if `*text` does not contain `label`.
+std::optional<absl::string_view> CutLast(absl::string_view label, absl::string_view* text) {
+  const size_t at = text->rfind(label);
+  if (at == text->npos) return std::nullopt;
+  const absl::string_view rest = text->substr(at + label.size());
+  *text = text->substr(0, at);
+  return rest;
+}
+
+// Parses a result of Whose. A cluster name may contain any character, so the clauses that follow it
+// are cut off from the end.
+std::optional<DataIdentity> ParseWhose(absl::string_view text) {
   DataIdentity identity;
-  identity.node = NodeId(static_cast<uint32_t>(std::stoul(part[1])));
-  identity.cluster = part[2];
-  std::istringstream members(part[3]);
-  for (std::string word; members >> word;) {
+  const std::optional<absl::string_view> shards = CutLast(", shards ", &text);
+  const std::optional<absl::string_view> members = CutLast("', members ", &text);
+  if (!shards.has_value() || !members.has_value() || !ParseDigits(*shards, &identity.shards))
+    return std::nullopt;
+  uint32_t number = 0;
+  for (const absl::string_view word : absl::StrSplit(*members, ' ')) {
     if (word == "/") {
       identity.zoned = true;
+    } else if (ParseDigits(word, &number)) {
+      identity.members.emplace_back(number);
     } else {
-      identity.members.emplace_back(static_cast<uint32_t>(std::stoul(word)));
+      return std::nullopt;
     }
   }
-  identity.shards = static_cast<uint32_t>(std::stoul(part[4]));
+  if (identity.zoned && identity.members.size() < Placement::kZones) return std::nullopt;
+  absl::string_view without_groups = text;
+  if (ParseDigits(CutLast("', groups '", &without_groups).value_or(""), &number))
+    text = without_groups;
+  const std::pair<absl::string_view, absl::string_view> parts =
+      absl::StrSplit(text, absl::MaxSplits(" of cluster '", 1));
+  absl::string_view node = parts.first;
+  if (node == text || !absl::ConsumePrefix(&node, "node ") || !ParseDigits(node, &number))
+    return std::nullopt;
+  identity.node = NodeId(number);
+  identity.cluster = std::string(parts.second);
   return identity;
 }
 
@@ -110,39 +145,44 @@ std::string Whose(const NodeConfig& config) {
                             config.shards, config.BootstrappedInZones()});
 }
 
-absl::Status CheckIsSupported(const std::string& folder) {
+absl::Status CheckIsSupported(System& system, const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  return CheckIdentity(path, Parse(ReadSmallFile(path).value_or("")), storage::kDataFormat);
+  return CheckIdentity(path, Parse(ReadWholeFile(system.files(), path).value_or("")),
+                       storage::kDataFormat);
 }
 
-absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder) {
+absl::StatusOr<DataIdentity> ReadDataIdentity(System& system, const std::string& folder) {
   const std::string path = folder + "/" + kFile;
-  const std::optional<std::string> text = ReadSmallFile(path);
+  const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
   std::optional<DataIdentity> identity;
-  if (text.has_value()) identity = ParseWhose(Parse(*text).whose);
+  if (text.ok()) identity = ParseWhose(Parse(*text).whose);
   if (identity.has_value()) return *std::move(identity);
   return absl::FailedPreconditionError(path + ": does not identify a cluster and node");
 }
 
-absl::Status WriteDataIdentity(const std::string& folder, const DataIdentity& identity) {
-  return WriteSmallFile(folder, kFile, TextOf(Whose(identity), storage::kDataFormat));
+absl::Status WriteDataIdentity(System& system, const std::string& folder,
+                               const DataIdentity& identity) {
+  return WriteIdentityFile(system.files(), folder, TextOf(Whose(identity), storage::kDataFormat));
 }
 
-absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
+absl::StatusOr<uint32_t> ClaimDataDirectory(System& system, const NodeConfig& config) {
   const std::string path = config.data_dir + "/" + kFile;
   const std::string ours = Whose(config);
   const std::string text_if_new = TextOf(ours, storage::kOldestDataFormat);
-  std::optional<std::string> text = ReadSmallFile(path);
-  if (!text.has_value()) {
-    if (HasShardDirectory(config.data_dir)) {
+  FileSystem& files = system.files();
+  const absl::StatusOr<std::string> text = ReadWholeFile(files, path);
+  if (absl::IsNotFound(text.status())) {
+    ASSIGN_OR_RETURN(const bool has_data, HasShardDirectory(files, config.data_dir));
+    if (has_data) {
       return absl::FailedPreconditionError(
           "data directory " + config.data_dir + " holds data but no file " + kFile +
           ", which identifies its node: restore that file, or use another directory");
     }
-    RETURN_IF_ERROR(WriteSmallFile(config.data_dir, kFile, text_if_new));
-    text = ReadSmallFile(path);
+    RETURN_IF_ERROR(WriteIdentityFile(files, config.data_dir, text_if_new));
+    return storage::kOldestDataFormat;
   }
-  const Identity theirs = Parse(text.value_or("nobody"));
+  RETURN_IF_ERROR(text.status());
+  const Identity theirs = Parse(*text);
   if (!ParseWhose(theirs.whose).has_value()) {
     return absl::FailedPreconditionError(path +
                                          ": is damaged. If this is the data directory of the "
@@ -150,17 +190,20 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config) {
                                          text_if_new);
   }
   RETURN_IF_ERROR(CheckIdentity(path, theirs, config.reads_upto));
-  if (theirs.whose != ours) {
+  if (theirs.whose != ours && !PLANTED_BUG(kForeignDirectoryAccepted)) {
     const bool others = ParseWhose(theirs.whose)->members != config.InitialMembersByZone();
     return absl::FailedPreconditionError(
         path + ": the data directory belongs to " + theirs.whose + "; the configuration says " +
         ours + (others ? ". To change members, use paxosctl cluster" : ""));
   }
+  // An earlier process may have been killed before it synced the name of a new identity file or of
+  // a shard's directory.
+  RETURN_IF_ERROR(files.SyncDirectory(config.data_dir));
   return theirs.format;
 }
 
-absl::Status SetDataFormat(const NodeConfig& config, uint32_t format) {
-  return WriteSmallFile(config.data_dir, kFile, TextOf(Whose(config), format));
+absl::Status SetDataFormat(System& system, const NodeConfig& config, uint32_t format) {
+  return WriteIdentityFile(system.files(), config.data_dir, TextOf(Whose(config), format));
 }
 
 }  // namespace paxosstore

@@ -37,24 +37,25 @@ struct DataIdentity {
 std::string Whose(const NodeConfig& config);
 // Reads which node and cluster the data directory `folder` belongs to, whatever its data format.
 // Returns FailedPrecondition if the directory has no identity file.
-[[nodiscard]] absl::StatusOr<DataIdentity> ReadDataIdentity(const std::string& folder);
+[[nodiscard]] absl::StatusOr<DataIdentity> ReadDataIdentity(System& system,
+                                                            const std::string& folder);
 // Checks that this binary supports the data format and the placement of objects that the data
 // directory `folder` records. Returns FailedPrecondition if not, and OK if the directory has no
 // readable identity file.
-absl::Status CheckIsSupported(const std::string& folder);
+absl::Status CheckIsSupported(System& system, const std::string& folder);
 // Records which node and cluster the data directory `folder` belongs to. The directory must not
 // have an identity file yet. The file is durable on return.
-[[nodiscard]] absl::Status WriteDataIdentity(const std::string& folder,
+[[nodiscard]] absl::Status WriteDataIdentity(System& system, const std::string& folder,
                                              const DataIdentity& identity);
 
 // Checks that config.data_dir, which must exist, belongs to this node, and returns its data format.
 // A new directory is durably marked as this node's, with the oldest format that this binary writes.
 // Returns FailedPrecondition if the directory belongs to another node, is not supported, or has
-// data but no identity file, and Unavailable if it cannot be read or written.
-absl::StatusOr<uint32_t> ClaimDataDirectory(const NodeConfig& config);
+// data but no identity file, and the file system's error if it cannot be read or written.
+absl::StatusOr<uint32_t> ClaimDataDirectory(System& system, const NodeConfig& config);
 // Records durably that the data directory has this format from now on. Call it before anything is
 // written in the format.
-absl::Status SetDataFormat(const NodeConfig& config, uint32_t format);
+absl::Status SetDataFormat(System& system, const NodeConfig& config, uint32_t format);
 
 }  // namespace paxosstore
 

@@ -14,11 +14,12 @@ constexpr Duration kRetryAfter = Seconds(60);
 
 }  // namespace
 
-DirectoryFormat::DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log)
-    : config_(config), log_(std::move(log)) {}
+DirectoryFormat::DirectoryFormat(System* system, const NodeConfig* config,
+                                 std::shared_ptr<spdlog::logger> log)
+    : system_(system), config_(config), log_(std::move(log)) {}
 
 absl::Status DirectoryFormat::ClaimDirectory() {
-  ASSIGN_OR_RETURN(now_, ClaimDataDirectory(*config_));
+  ASSIGN_OR_RETURN(now_, ClaimDataDirectory(*system_, *config_));
   return absl::OkStatus();
 }
 
@@ -26,7 +27,7 @@ absl::Status DirectoryFormat::ClaimDirectory() {
 absl::Status DirectoryFormat::Raise(uint32_t format) {
   const std::lock_guard lock(raising_);
   if (format <= now_) return absl::OkStatus();
-  RETURN_IF_ERROR(SetDataFormat(*config_, format));
+  RETURN_IF_ERROR(SetDataFormat(*system_, *config_, format));
   now_ = format;
   return absl::OkStatus();
 }

@@ -26,8 +26,8 @@ class DirectoryFormat {
  public:
   using Announced = storage::AnnouncedFormats;
 
-  // Manages the format version of config->data_dir. `config` must outlive this object.
-  DirectoryFormat(const NodeConfig* config, std::shared_ptr<spdlog::logger> log);
+  // Manages the format version of config->data_dir. The pointers must outlive this object.
+  DirectoryFormat(System* system, const NodeConfig* config, std::shared_ptr<spdlog::logger> log);
 
   // Checks that the data directory belongs to this node, marks it so if it is new, and loads its
   // data format. Call this before any other method.
@@ -49,8 +49,10 @@ class DirectoryFormat {
  private:
   absl::Status Raise(uint32_t format);
 
+  System* system_;
   const NodeConfig* config_;
   std::shared_ptr<spdlog::logger> log_;
+  // Serializes the event loops that raise the format. It is held while the file is written.
   std::mutex raising_;
   std::atomic<uint32_t> now_ = 0;
   // The earliest time at which a failed upgrade of the format is retried.

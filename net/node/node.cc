@@ -3,17 +3,15 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
-#include <csignal>
-#include <filesystem>
 #include <functional>
 #include <map>
-#include <thread>
+#include <set>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/runtime/files.h"
 #include "net/node/data_identity.h"
-#include "net/node/small_file.h"
-#include "net/node/version.h"
 
 namespace paxosstore {
 
@@ -54,11 +52,12 @@ std::vector<std::string> TwinsOf(const net::TcpNetwork& network, ShardId shard) 
 
 }  // namespace
 
-Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
-    : config_(std::move(config)),
+Node::Node(System* system, NodeConfig config, std::shared_ptr<spdlog::logger> log)
+    : system_(system),
+      config_(std::move(config)),
       log_(std::move(log)),
       placement_(config_.MakePlacement()),
-      data_format_(&config_, log_) {
+      data_format_(system, &config_, log_) {
   config_.store.format_to_write = [this] { return data_format_.now(); };
   config_.store.raise_format = [this](uint32_t format) { return data_format_.Claim(format); };
   MakeHosts();
@@ -67,10 +66,10 @@ Node::Node(NodeConfig config, std::shared_ptr<spdlog::logger> log)
 // Assigns the shards to the threads round-robin. Shard 0 runs on the home loop with the relay,
 // because it carries pub/sub. It is connected to all nodes.
 void Node::MakeHosts() {
-  const uint32_t processors = std::max(std::thread::hardware_concurrency(), 1u);
+  const uint32_t processors = std::max(system_->limits().processors, 1u);
   const uint32_t threads =
       std::min(config_.threads == 0 ? processors : config_.threads, placement_.shards());
-  while (loops_.size() < threads) loops_.push_back(std::make_unique<net::AsioExecutor>());
+  while (loops_.size() < threads) loops_.push_back(system_->NewLoop());
   hosts_.resize(placement_.shards());
   for (uint32_t i = 0; i < placement_.shards(); ++i) {
     const ShardId shard(i);
@@ -83,27 +82,28 @@ void Node::MakeHosts() {
                              [this, shard](const Configuration& now) {
                                home().Post([this, shard, now] { OnMembers(shard, now); });
                              }};
-    hosts_[shard.value()] = std::make_unique<NodeShard>(&config_, shard, loops_[i % threads].get(),
-                                                        log_, std::move(events));
+    hosts_[shard.value()] = std::make_unique<NodeShard>(
+        system_, &config_, shard, loops_[i % threads].get(), log_, std::move(events));
   }
   hosts_.front()->network().OnMoved(std::bind_front(&Node::OnMoved, this, ShardId(0)));
 }
 
 absl::Status Node::Prepare() {
-  std::error_code error;
-  std::filesystem::create_directories(config_.data_dir, error);
-  if (error) {
+  FileSystem& files = system_->files();
+  if (const absl::Status made = MakeDirectories(files, config_.data_dir); !made.ok()) {
     return absl::UnavailableError("cannot create the data directory " + config_.data_dir + ": " +
-                                  error.message());
+                                  ReasonOf(made));
   }
   RETURN_IF_ERROR(data_format_.ClaimDirectory());
-  const bool has_started = std::filesystem::exists(config_.data_dir + "/" + kStartedFile, error);
+  const std::string started_file = config_.data_dir + "/" + kStartedFile;
+  const absl::Status marker = files.Stat(started_file).status();
+  if (!marker.ok() && !absl::IsNotFound(marker)) return marker;
+  const bool has_started = marker.ok();
   for (uint32_t s = 0; s < hosts_.size(); ++s)
     RETURN_IF_ERROR(hosts_[s]->Prepare({config_.self, ShardId(s), &placement_}, has_started));
-  if (!has_started)
-    WriteSmallFile(config_.data_dir, kStartedFile, "").IgnoreError();  // the disk may be full
+  if (!has_started) ReplaceFile(files, started_file, "").IgnoreError();  // the disk may be full
   log_->info("paxosstored {}: node {} of cluster '{}', {} nodes, {} shard(s), data in {}",
-             FullVersion(), config_.self.value(), config_.cluster, config_.nodes.size(),
+             config_.version, config_.self.value(), config_.cluster, config_.nodes.size(),
              hosts_.size(), config_.data_dir);
   net::NodeFacts facts;
   facts.self = config_.self;
@@ -111,34 +111,31 @@ absl::Status Node::Prepare() {
   facts.cluster = config_.cluster;
   facts.data_dir = config_.data_dir;
   facts.config_file = config_.file;
-  facts.version = FullVersion();
+  facts.version = config_.version;
   facts.all = book_.Peers();
   facts.idle = book_.Idle();
-  server_ = std::make_unique<net::Server>(PointersTo<net::AsioExecutor>(loops_), &clock_, log_,
+  server_ = std::make_unique<net::Server>(system_, PointersTo<EventLoop>(loops_), log_,
                                           config_.server, facts);
   server_->relay().Attach(&hosts_.front()->network());
   RETURN_IF_ERROR(server_->Listen(config_.resp_listen, config_.Self().resp_port));
   if (const uint16_t port = config_.Self().metrics_port; port != 0) {
     RETURN_IF_ERROR(server_->ListenForMetrics(config_.resp_listen, port));
   }
-  WatchSignals();
+  signals_ = system_->WatchSignals(home(), [this](Signal signal) {
+    BeginShutdown(signal == Signal::kTerminate ? "SIGTERM" : "SIGINT");
+  });
   return absl::OkStatus();
 }
 
 std::optional<int> Node::Run() {
-  joining_since_ = clock_.Now();
+  joining_since_ = system_->clock().Now();
   for (const auto& host : hosts_) host->Start(NodesToDial());
-  std::vector<std::thread> threads;
-  for (const auto& loop : loops_) threads.emplace_back([&loop] { loop->Run(); });
-  for (std::thread& thread : threads) thread.join();
+  std::vector<std::unique_ptr<Thread>> threads;
+  for (size_t i = 1; i < loops_.size(); ++i)
+    threads.push_back(system_->StartThread([loop = loops_[i].get()] { loop->Run(); }));
+  home().Run();
+  threads.clear();  // This waits until the other loops have stopped.
   return exit_code_;
-}
-
-void Node::WatchSignals() {
-  signals_ = std::make_unique<boost::asio::signal_set>(home().context(), SIGTERM, SIGINT);
-  signals_->async_wait([this](const boost::system::error_code& error, int number) {
-    if (!error) BeginShutdown(number == SIGTERM ? "SIGTERM" : "SIGINT");
-  });
 }
 
 void Node::OnShardReady(Incarnation incarnation) {
@@ -147,7 +144,8 @@ void Node::OnShardReady(Incarnation incarnation) {
   std::vector<net::ShardBackend::Slice> slices;
   for (const auto& host : hosts_) slices.push_back(host->slice());
   for (const auto& loop : loops_) {
-    backends_.push_back(std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices));
+    backends_.push_back(
+        std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices, config_.shard));
   }
   LeaveIfRemoved();
   JoinThenServe();
@@ -157,7 +155,7 @@ void Node::OnShardReady(Incarnation incarnation) {
 // still being dialled.
 void Node::JoinThenServe() {
   if (stopping_) return;
-  const bool waited_enough = clock_.Now() - joining_since_ > kJoinMax;
+  const bool waited_enough = system_->clock().Now() - joining_since_ > kJoinMax;
   const bool has_joined = backends_.front()->QuorumReachable() && server_->relay().IsCaughtUp();
   if (has_joined || waited_enough) return Serve();
   home().After(kJoinPoll, [this] { JoinThenServe(); });
@@ -197,6 +195,7 @@ void Node::OnMembers(ShardId shard, const Configuration& now) {
 // have read its directory first. After a lost disk, only the other nodes know the members.
 void Node::LeaveIfRemoved() {
   if (shards_.ready < hosts_.size() || !book_.WasRemoved(config_.self)) return;
+  if (PLANTED_BUG(kRemovedNodeKeepsRunning)) return;
   home().After(book_.HaveAllChanged() ? Duration() : kAwaitAllShardsFor, [this] {
     if (book_.WasRemoved(config_.self))
       BeginShutdown("this node was removed from the cluster, and cannot serve again");
@@ -220,13 +219,13 @@ DirectoryFormat::Announced Node::DataFormatsOfOthers() const {
 
 void Node::WatchDataFormat() {
   const DirectoryFormat::Announced others = DataFormatsOfOthers();
-  data_format_.Follow(others, clock_.Now());
+  data_format_.Follow(others, system_->clock().Now());
   server_->SetDataFormats({data_format_.now(), config_.reads_upto, data_format_.Awaited(others)});
   home().After(kLookForNewerPrograms, [this] { WatchDataFormat(); });
 }
 
 void Node::WatchOthers(FailureDetector detector) {
-  const Instant now = clock_.Now();
+  const Instant now = system_->clock().Now();
   std::set<NodeId> down;
   for (const NodeId node : book_.Members()) {
     if (node == config_.self || hosts_.front()->network().Connected(node))
@@ -245,6 +244,7 @@ void Node::BeginShutdown(const std::string& why) {
   if (stopping_) return;
   stopping_ = true;
   log_->info("{}: finishing the requests in progress", why);
+  if (PLANTED_BUG(kStopsWithoutDraining)) return StopAll();
   // The shards serve until the clients are done: one command may consist of many requests.
   server_->Drain([this] {
     for (const auto& host : hosts_) host->Drain([this] { home().Post([this] { OnDrained(); }); });

@@ -11,7 +11,6 @@
 #ifndef PAXOSSTORE_NET_NODE_NODE_H_
 #define PAXOSSTORE_NET_NODE_NODE_H_
 
-#include <boost/asio/signal_set.hpp>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,6 +18,7 @@
 
 #include "absl/status/status.h"
 #include "core/peers/failure_detector.h"
+#include "core/runtime/system.h"
 #include "net/node/address_book.h"
 #include "net/node/config.h"
 #include "net/node/directory_format.h"
@@ -30,16 +30,17 @@ namespace paxosstore {
 
 class Node {
  public:
-  Node(NodeConfig config, std::shared_ptr<spdlog::logger> log);
+  // `system` must outlive the node. Destroy the node only while Run is not in progress.
+  Node(System* system, NodeConfig config, std::shared_ptr<spdlog::logger> log);
 
   [[nodiscard]] absl::Status Prepare();
-  // Runs the node until it stops, and returns the process's exit code. Returns nullopt if the data
-  // directory turns out to be out of date; the caller must then start the node again with
-  // StoreOptions::memory_lost.
+  // Runs the node until it stops, with the first event loop on the calling thread, and returns the
+  // process's exit code. Returns nullopt if the data directory turns out to be out of date; the
+  // caller must then start the node again with StoreOptions::memory_lost.
   std::optional<int> Run();
 
  private:
-  net::AsioExecutor& home() { return *loops_.front(); }
+  EventLoop& home() { return *loops_.front(); }
   void MakeHosts();
 
   // Called when a shard has started. This method and those below run on the first event loop,
@@ -54,22 +55,22 @@ class Node {
   void WatchDataFormat();
   void WatchOthers(FailureDetector detector);
   void Serve();
-  void WatchSignals();
   void BeginShutdown(const std::string& why);
   void OnDrained();
   void Fail(const absl::Status& status);
   void StopAll();
 
+  System* const system_;
   NodeConfig config_;
   std::shared_ptr<spdlog::logger> log_;
   Placement placement_;
   AddressBook book_{&config_, &placement_};
   DirectoryFormat data_format_;
-  net::SystemClock clock_;
-  std::vector<std::unique_ptr<net::AsioExecutor>> loops_;
+  // The event loops. They are declared before the fields that use them, so they outlive those.
+  std::vector<std::unique_ptr<EventLoop>> loops_;
   // The node's shards, indexed by shard id.
   std::vector<std::unique_ptr<NodeShard>> hosts_;
-  std::unique_ptr<boost::asio::signal_set> signals_;
+  std::unique_ptr<Pending> signals_;
   // The server's interface to the shards, one for each event loop.
   std::vector<std::unique_ptr<net::ShardBackend>> backends_;
   std::unique_ptr<net::Server> server_;

@@ -20,24 +20,26 @@ constexpr Duration kTimeToMeet = Milliseconds(500);
 
 }  // namespace
 
-NodeShard::NodeShard(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
+NodeShard::NodeShard(System* system, const NodeConfig* config, ShardId shard, EventLoop* loop,
                      std::shared_ptr<spdlog::logger> log, Events events)
-    : config_(config),
+    : system_(system),
+      config_(config),
       loop_(loop),
       shard_log_(shard, config->data_dir + "/shard-" + ToString(shard), log),
       events_(std::move(events)),
-      owner_(config, shard_log_.folder(),
+      random_(system->NewRandom()),
+      owner_(system, config, shard_log_.folder(),
              [this](const std::string& line) { shard_log_.Warn(line); }),
-      network_(&loop->context(), loop, &random_, log, config->network) {}
+      network_(system, loop, random_.get(), log, config->network) {}
 
 absl::Status NodeShard::Prepare(Route first, bool had_directory) {
   for (const NodeConfig::Node& node : config_->nodes) first.zones[node.id] = node.zone;
   RETURN_IF_ERROR(owner_.Inspect(had_directory));
-  ASSIGN_OR_RETURN(disk_, storage::PosixDisk::Open(shard_log_.folder(), loop_));
+  ASSIGN_OR_RETURN(disk_, system_->files().OpenDisk(shard_log_.folder(), loop_));
   if (absl::Status known = storage::CheckFormats(disk_.get()); !known.ok()) {
     return storage::WithFile(shard_log_.folder(), known);
   }
-  RETURN_IF_ERROR(owner_.Claim(first.shard, random_.Next(Draw::kKnob)));
+  RETURN_IF_ERROR(owner_.Claim(first.shard, random_->Next(Draw::kKnob)));
   ShardHost::Hooks hooks;
   hooks.on_opening = [this] { return OnOpening(); };
   hooks.on_opened = [this](ShardContext* context) {
@@ -55,8 +57,8 @@ absl::Status NodeShard::Prepare(Route first, bool had_directory) {
     events_.members(now);
   };
   hooks.audience = [this] { return network_.Reachable(); };
-  host_.Init(std::move(first), {&clock_, loop_, &network_, &random_, disk_.get()}, &config_->shard,
-             std::move(hooks));
+  host_.Init(std::move(first), {&system_->clock(), loop_, &network_, random_.get(), disk_.get()},
+             &config_->shard, std::move(hooks));
   return network_.Listen(config_->peer_listen,
                          static_cast<uint16_t>(config_->Self().peer_port + route().shard.value()));
 }
@@ -90,29 +92,29 @@ void NodeShard::Drain(Work drained) {
 // --- the replica
 
 ShardHost::StorageOptions NodeShard::OnOpening() {
-  shard_log_.OnOpening(clock_.Now());
+  shard_log_.OnOpening(Now());
   storage::StoreOptions options = config_->store;
-  options.salt = random_.Next(Draw::kKnob);
+  options.salt = random_->Next(Draw::kKnob);
   options.repair = config_->CountInitialMembers() > 1;
   if (is_connected_)
     options.memory_lost = false;  // the flag applies only to the store opened at start-up
   storage::EngineOptions engines = config_->engines;
-  engines.bitcask.salt = engines.main_delta.salt = random_.Next(Draw::kKnob);
+  engines.bitcask.salt = engines.main_delta.salt = random_->Next(Draw::kKnob);
   return {options, engines};
 }
 
 void NodeShard::OnStarted() {
   reach_.Poll(host_.lifecycle(), /*has_met=*/false);
-  shard_log_.OnOpened(entries(), route().NamesSelf(), clock_.Now());
+  shard_log_.OnOpened(entries(), route().NamesSelf(), Now());
   shard_log_.Poll(host_.shard()->stats());
-  if (opens_at_start_) AwaitOthers(clock_.Now() + kAwaitMax);
+  if (opens_at_start_) AwaitOthers(Now() + kAwaitMax);
 }
 
 void NodeShard::AwaitOthers(Instant deadline) {
   if (!route().NamesSelf()) return std::move(events_.ready)(Incarnation());
   const bool met =
       host_.shard() != nullptr && entries().generations().announced && host_.shard()->KnowsTime();
-  if (met || clock_.Now() > deadline)
+  if (met || Now() > deadline)
     return std::move(events_.ready)(host_.shard() == nullptr ? Incarnation()
                                                              : entries().incarnation());
   loop_->After(kAwaitPoll, [this, deadline] { AwaitOthers(deadline); });
@@ -131,11 +133,11 @@ void NodeShard::WatchShardLog() {
 void NodeShard::Connect(Incarnation incarnation) {
   is_connected_ = true;
   net::Identity me =
-      IdentityOf(*config_, route().shard, incarnation, random_.Next(Draw::kKnob) | 1);
+      IdentityOf(*config_, route().shard, incarnation, random_->Next(Draw::kKnob) | 1);
   me.bootstrap = owner_.bootstrap();
   network_.Start(me, {});
   FollowRoute();
-  WatchVoters(0, clock_.Now());
+  WatchVoters(0, Now());
   WatchShardLog();
 }
 
@@ -148,8 +150,8 @@ void NodeShard::FollowRoute() {
 
 // A node that has just connected has not announced yet whether it votes, so it gets kTimeToMeet.
 void NodeShard::WatchVoters(uint32_t connected, Instant since) {
-  if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = clock_.Now();
-  reach_.Poll(host_.lifecycle(), clock_.Now() - since >= kTimeToMeet);
+  if (std::exchange(connected, network_.peers_up()) < network_.peers_up()) since = Now();
+  reach_.Poll(host_.lifecycle(), Now() - since >= kTimeToMeet);
   if (host_.shard() != nullptr && entries().generations().knows_all)
     owner_.bootstrap()->SettleIfFirst();
   loop_->After(kLookForVoters, [=, this] { WatchVoters(connected, since); });

@@ -8,9 +8,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "net/asio/asio_executor.h"
-#include "net/asio/system_clock.h"
-#include "net/asio/system_random.h"
+#include "core/runtime/system.h"
 #include "net/node/config.h"
 #include "net/node/host/shard_host.h"
 #include "net/node/shard_log.h"
@@ -18,7 +16,6 @@
 #include "net/server/node_facts.h"
 #include "net/server/shard_backend.h"
 #include "net/transport/tcp_network.h"
-#include "storage/posix/posix_disk.h"
 
 namespace paxosstore {
 
@@ -44,7 +41,7 @@ class NodeShard {
 
   // Creates the shard `shard`, which will run on `loop`. All pointers must outlive this object.
   // Create and destroy it while the loop is not running.
-  NodeShard(const NodeConfig* config, ShardId shard, net::AsioExecutor* loop,
+  NodeShard(System* system, const NodeConfig* config, ShardId shard, EventLoop* loop,
             std::shared_ptr<spdlog::logger> log, Events events);
   NodeShard(const NodeShard&) = delete;
   NodeShard& operator=(const NodeShard&) = delete;
@@ -81,11 +78,13 @@ class NodeShard {
   void AwaitOthers(Instant deadline);
   void WatchVoters(uint32_t connected, Instant since);
   void WatchShardLog();
+  Instant Now() const { return system_->clock().Now(); }
   const Route& route() { return host_.lifecycle().route(); }
   EntryStore& entries() { return *host_.stores().entries; }
 
+  System* const system_;
   const NodeConfig* const config_;
-  net::AsioExecutor* const loop_;
+  EventLoop* const loop_;
   ShardLog shard_log_;
   Events events_;
   Nodes nodes_;
@@ -94,10 +93,9 @@ class NodeShard {
   // a replica.
   bool opens_at_start_ = false;
 
-  // The shard's clock. This field and those below are declared in dependency order.
-  net::SystemClock clock_;
-  net::SystemRandom random_;
-  std::unique_ptr<storage::PosixDisk> disk_;
+  // The shard's random generator. This field and those below are declared in dependency order.
+  const std::unique_ptr<Random> random_;
+  std::unique_ptr<Disk> disk_;
   ShardOwner owner_;
   net::TcpNetwork network_;
   net::Reach reach_{&network_};

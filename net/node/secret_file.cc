@@ -1,17 +1,13 @@
 #include "net/node/secret_file.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <cstring>
-#include <filesystem>
+#include <memory>
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
-#include "net/node/settings/text_file.h"
+#include "core/runtime/files.h"
+#include "core/runtime/stream.h"
 
 namespace paxosstore {
 namespace {
@@ -47,9 +43,8 @@ absl::StatusOr<net::ClusterSecret> ParseSecret(const std::string& text, const st
 // Failing at start-up is better than running a node that refuses all its peers.
 absl::Status CheckAllOnLoopback(const NodeConfig& config, const std::string& path) {
   for (const NodeConfig::Node& node : config.nodes) {
-    boost::system::error_code is_name;
-    const auto address = boost::asio::ip::make_address(node.host, is_name);
-    const bool on_loopback = is_name ? node.host == "localhost" : address.is_loopback();
+    const bool on_loopback =
+        IsNumericAddress(node.host) ? IsLoopbackAddress(node.host) : node.host == "localhost";
     if (on_loopback || node.id == config.self) continue;
     return absl::NotFoundError(absl::StrCat(
         path, ": is missing, and node ", node.id.value(), " at ", node.host,
@@ -61,37 +56,45 @@ absl::Status CheckAllOnLoopback(const NodeConfig& config, const std::string& pat
   return absl::OkStatus();
 }
 
+// A relative path starts at the directory of the configuration file.
+std::string SecretPathOf(const NodeConfig& config) {
+  const std::string name = config.secret_file.empty() ? kSecretFileName : config.secret_file;
+  const size_t slash = config.file.rfind('/');
+  if (name.front() == '/' || slash == std::string::npos) return name;
+  return config.file.substr(0, slash + 1) + name;
+}
+
 }  // namespace
 
-absl::StatusOr<net::ClusterSecret> LoadSecret(const NodeConfig& config) {
-  namespace fs = std::filesystem;
-  const bool is_named = !config.secret_file.empty();
-  const std::string path =
-      fs::path(config.file).parent_path() / (is_named ? config.secret_file : kSecretFileName);
-  std::error_code ignored;
-  if (!is_named && fs::symlink_status(path, ignored).type() == fs::file_type::not_found) {
+absl::StatusOr<net::ClusterSecret> LoadSecret(System& system, const NodeConfig& config) {
+  const std::string path = SecretPathOf(config);
+  const absl::StatusOr<FileInfo> info = system.files().Stat(path);
+  if (config.secret_file.empty() && absl::IsNotFound(info.status())) {
     RETURN_IF_ERROR(CheckAllOnLoopback(config, path));
     return net::ClusterSecret();
   }
-  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(path));
-  if ((fs::status(path, ignored).permissions() & fs::perms::others_all) != fs::perms::none) {
+  const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
+  if (!info.ok() || !text.ok()) return absl::NotFoundError(path + ": cannot be read");
+  if (!info->is_private) {
     return absl::PermissionDeniedError(path + ": is accessible to all users; run chmod o= " + path);
   }
-  return ParseSecret(text, path);
+  return ParseSecret(*text, path);
 }
 
-absl::Status WriteNewPrivateFile(const std::string& path, const std::string& text) {
-  const auto failed = [&path] {
-    return absl::UnavailableError(path + ": cannot be created: " + std::strerror(errno));
+absl::Status WriteNewPrivateFile(System& system, const std::string& path, const std::string& text) {
+  const auto failed = [&path](const absl::Status& error) {
+    return absl::UnavailableError(path + ": cannot be created: " + ReasonOf(error));
   };
-  const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-  if (file < 0) return failed();
-  const bool written =
-      write(file, text.data(), text.size()) == std::ssize(text) && fsync(file) == 0;
-  const absl::Status status = written ? absl::OkStatus() : failed();
-  close(file);
-  if (!written) unlink(path.c_str());
-  return status;
+  FileSystem& files = system.files();
+  auto file = files.Open(path, FileSystem::Access::kCreatePrivate);
+  if (!file.ok()) return failed(file.status());
+  absl::Status written = (*file)->Append(text);
+  if (written.ok()) written = (*file)->Sync();
+  file->reset();
+  if (written.ok()) written = files.SyncDirectory(DirectoryOf(path));
+  if (written.ok()) return written;
+  files.Remove(path).IgnoreError();
+  return failed(written);
 }
 
 }  // namespace paxosstore

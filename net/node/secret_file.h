@@ -19,9 +19,10 @@ inline constexpr char kSecretFileName[] = "cluster.secret";
 // Reads the secret with which the cluster's nodes authenticate each other. Errors name the file and
 // the line, never a key. The file may be missing if the configuration names none and all other
 // nodes have loopback addresses.
-absl::StatusOr<net::ClusterSecret> LoadSecret(const NodeConfig& config);
-// Creates a file that only its owner can read. Fails if the file exists.
-absl::Status WriteNewPrivateFile(const std::string& path, const std::string& text);
+absl::StatusOr<net::ClusterSecret> LoadSecret(System& system, const NodeConfig& config);
+// Creates a file that only its owner can read. The file is durable on return. Returns Unavailable
+// if the file exists or cannot be written.
+absl::Status WriteNewPrivateFile(System& system, const std::string& path, const std::string& text);
 
 }  // namespace paxosstore
 

@@ -3,7 +3,8 @@
 // node or cluster would be taken as chosen, and spread to all replicas.
 //
 // If the file is missing or damaged, the directory is assumed to be the node's own, because older
-// versions do not write the file.
+// versions do not write the file. A single failed read is not damage, but a sector that stays
+// unreadable is.
 #ifndef PAXOSSTORE_NET_NODE_SHARD_OWNER_H_
 #define PAXOSSTORE_NET_NODE_SHARD_OWNER_H_
 
@@ -14,6 +15,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
+#include "absl/status/statusor.h"
 #include "net/node/config.h"
 #include "net/transport/bootstrap.h"
 
@@ -24,8 +26,9 @@ namespace paxosstore {
 inline constexpr char kStartedFile[] = "STARTED";
 
 // Returns the bootstrap id (the random id that a shard gets when its cluster is created) from the
-// shard directory `folder`, or nullopt if no final id is recorded there.
-std::optional<uint64_t> ReadBootstrapId(const std::string& folder);
+// shard directory `folder`, or nullopt if no final id is recorded there. Fails if the file OWNER
+// cannot be read for a reason other than damage.
+absl::StatusOr<std::optional<uint64_t>> ReadBootstrapId(System& system, const std::string& folder);
 
 class ShardOwner {
  public:
@@ -39,10 +42,10 @@ class ShardOwner {
   };
 
   // Manages the file OWNER in the shard directory `folder`. `warn` is called with warnings to log.
-  // `config` must outlive this object.
-  ShardOwner(const NodeConfig* config, std::string folder,
+  // The pointers must outlive this object.
+  ShardOwner(System* system, const NodeConfig* config, std::string folder,
              absl::AnyInvocable<void(const std::string&)> warn)
-      : config_(config), folder_(std::move(folder)), warn_(std::move(warn)) {}
+      : system_(system), config_(config), folder_(std::move(folder)), warn_(std::move(warn)) {}
 
   // Checks whether the shard's directory was lost; call this before the directory is created.
   // `had_directory` says whether it existed at an earlier start. Returns FailedPrecondition if it
@@ -50,7 +53,8 @@ class ShardOwner {
   absl::Status Inspect(bool had_directory);
   // Reads the file OWNER, or creates it for this node and `shard`. Call this once the directory is
   // locked. `proposal` is a random candidate for the shard's bootstrap id. Returns
-  // FailedPrecondition if the directory belongs to another shard, node or cluster.
+  // FailedPrecondition if the directory belongs to another shard, node or cluster, and the error of
+  // the file system if the file cannot be read for a reason other than damage.
   absl::Status Claim(ShardId shard, uint64_t proposal);
 
   // Returns whether this node may take part in bootstrapping the shard as a new, empty one: false
@@ -63,6 +67,7 @@ class ShardOwner {
  private:
   void Write();
 
+  System* const system_;
   const NodeConfig* const config_;
   const std::string folder_;
   absl::AnyInvocable<void(const std::string&)> warn_;

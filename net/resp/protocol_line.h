@@ -17,14 +17,15 @@ enum class ParseStatus : uint8_t {
   kError,     // the input is invalid: reply, then close the connection
 };
 
-// The maximum length of a protocol line in bytes. A longer line is an error, even if its terminator
-// has not arrived yet.
+// The usual maximum length of a protocol line in bytes. A longer line is an error, even if its
+// terminator has not arrived yet.
 inline constexpr size_t kLineBytesMax = size_t{64} << 10;
 
 // Takes one line from the front of `bytes`. On kDone, `line` is the line without its terminator and
 // `bytes` begins after it. Otherwise `bytes` does not change. kError means that the line is too
 // long. The result does not depend on how many bytes follow the line.
-ParseStatus TakeLine(std::string_view& bytes, std::string_view& line);
+ParseStatus TakeLine(std::string_view& bytes, std::string_view& line,
+                     size_t bytes_max = kLineBytesMax);
 
 }  // namespace paxosstore::net
 

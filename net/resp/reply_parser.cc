@@ -51,7 +51,7 @@ ParseStatus ReplyParser::Next(std::string_view& bytes, Reply& reply) {
 ParseStatus ReplyParser::TakeOne(std::string_view& bytes, Reply& reply) {
   std::string_view rest = bytes;
   std::string_view line;
-  ParseStatus status = TakeLine(rest, line);
+  ParseStatus status = TakeLine(rest, line, line_bytes_max_);
   if (status == ParseStatus::kError) return Fail("line too long");
   if (status != ParseStatus::kDone) return status;
   if (line.empty()) return Fail("empty line");

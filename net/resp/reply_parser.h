@@ -19,6 +19,10 @@ namespace paxosstore::net {
 
 class ReplyParser {
  public:
+  ReplyParser() = default;
+  // A client that sends MONITOR needs a higher limit, because a line then holds a whole command.
+  explicit ReplyParser(size_t line_bytes_max) : line_bytes_max_(line_bytes_max) {}
+
   // Parses the next reply from the front of `bytes`, and consumes what it has parsed. On kDone,
   // `reply` is set. On kNeedMore, pass the rest of `bytes` again, followed by new input; that rest
   // may be most of a bulk string. On kError, see error(); all later calls fail too.
@@ -46,6 +50,7 @@ class ReplyParser {
   ParseStatus Fail(std::string_view what);
 
   // The reason why parsing has failed; empty if it has not.
+  size_t line_bytes_max_ = kLineBytesMax;
   std::string error_;
   // The nested arrays and maps that are still being parsed, outermost first.
   std::vector<Open> open_;

@@ -56,6 +56,8 @@ class Backend {
   // Shards are numbered from 0.
   virtual void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) = 0;
   virtual uint32_t shards() const = 0;
+  // Returns how many requests an idle shard accepts at once, even if all are for one object.
+  virtual uint32_t queue_max() const = 0;
   // Ends the blocking command (such as BLPOP) with the id `waiter` that waits on `object`. If
   // `with_error` is true, the command gets an error reply.
   virtual void StopWaiting(const std::string& object, uint64_t waiter, bool with_error) = 0;

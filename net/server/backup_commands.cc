@@ -11,6 +11,7 @@
 #include "net/server/key_scan.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 namespace {
@@ -32,24 +33,23 @@ OptionalReply WhyNoBackup(const ServerCore& core) {
                       true);
 }
 
-void ReadDump(Backend& backend, const std::string& object, uint64_t first, uint64_t bytes_max,
-              Answer answer) {
+Request DumpRequest(const std::string& object, uint64_t first, uint64_t bytes_max) {
   Request request;
   request.object = object;
   request.commands.push_back(model::DumpObject(object, first, bytes_max));
-  backend.Submit(std::move(request),
-                 [&backend, object, answer = std::move(answer)](Result result) mutable {
-                   if (result.outcome == Outcome::kOk)
-                     return std::move(answer)(std::move(result.replies.at(0)));
-                   result.reason += " (object '" + model::Quotable(object) + "')";
-                   std::move(answer)(OutcomeError(result, backend.QuorumReachable()));
-                 });
+  return request;
+}
+
+Reply DumpReply(const Backend& backend, const std::string& object, Result result) {
+  if (result.outcome == Outcome::kOk) return std::move(result.replies.at(0));
+  result.reason += " (object '" + model::Quotable(object) + "')";
+  return OutcomeError(result, backend.QuorumReachable());
 }
 
 // Collects the dumps of the objects of one page.
 struct BackupPage {
   void Add(std::string object, Reply dump) {
-    if (dump.kind == Reply::Kind::kError) error = dump;
+    if (dump.kind == Reply::Kind::kError && !error.has_value()) error = dump;
     items.push_back(Reply::Bulk(std::move(object)));
     items.push_back(std::move(dump));
     AnswerIfComplete();
@@ -85,10 +85,13 @@ OptionalReply ClusterBackup(ServerCall& call) {
     const auto page =
         std::make_shared<BackupPage>(BackupPage{std::move(answer), cursor, listed.objects.size()});
     page->AnswerIfComplete();
-    for (const std::string& object : listed.objects) {
-      ReadDump(backend, object, 0, kBytesOfObjectOnPage,
-               [page, object](Reply dump) { page->Add(object, std::move(dump)); });
-    }
+    std::vector<Request> requests;
+    for (const std::string& object : listed.objects)
+      requests.push_back(DumpRequest(object, 0, kBytesOfObjectOnPage));
+    SubmitAll(backend, std::move(requests),
+              [&backend, page, objects = std::move(listed.objects)](size_t i, Result result) {
+                page->Add(objects[i], DumpReply(backend, objects[i], std::move(result)));
+              });
   };
   ListObjectsByPlace(backend, from->shard, {from->object_place}, kObjectsOfBackupPage,
                      std::move(dump_all));
@@ -101,8 +104,12 @@ OptionalReply ClusterDump(ServerCall& call) {
   if (first < 0) return model::NotAnIntegerError();
   if (ObjectOfKey(call.argv[2]) != call.argv[2]) return Reply::Error("ERR no object has this name");
   if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
-  ReadDump(*call.core.backend, call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax,
-           call.client.Defer());
+  Backend& backend = *call.core.backend;
+  backend.Submit(
+      DumpRequest(call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax),
+      [&backend, object = call.argv[2], answer = call.client.Defer()](Result result) mutable {
+        std::move(answer)(DumpReply(backend, object, std::move(result)));
+      });
   return std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/model/errors.h"
 #include "core/model/glob.h"
 #include "net/server/loops.h"
@@ -53,7 +54,7 @@ Reply DeliverToAll(ServerCall& call, const std::string& channel, const std::stri
   for (ServerCore& there : call.core.shared->cores) {
     if (&there == &call.core) continue;
     const int64_t listeners = std::ssize(there.subscriptions.Lock()->ListenersTo(channel));
-    if (listeners == 0) continue;
+    if (listeners == 0 || PLANTED_BUG(kOtherLoopsMissMessage)) continue;
     count += listeners;
     NotifyLoop(call.core, call.client, there,
                [channel, message](ServerCore& core) { Deliver(core, channel, message); });

@@ -72,6 +72,8 @@ CommandInfoRow RowOf(const ServerCommand& command, const std::string& container 
            absl::string_view(command.flags.data(), command.flags.size()), ' ', absl::SkipEmpty())) {
     row.flags.push_back(Reply::Simple(std::string(flag)));
   }
+  row.first_key = row.key_step = command.last_key == 0 ? 0 : 1;
+  row.last_key = command.last_key;
   row.group = command.group;
   row.since = command.since;
   row.summary = command.summary;
@@ -198,15 +200,19 @@ OptionalReply CommandList(ServerCall& call) {
 OptionalReply CommandGetKeys(ServerCall& call) {
   std::vector<std::string> line(call.argv.begin() + 2, call.argv.end());
   const model::CommandSpec* spec = model::FindCommand(line[0]);
-  if (spec == nullptr) {
-    return FindServerCommand(line[0]) == nullptr
-               ? Reply::Error("ERR Invalid command specified")
-               : Reply::Error("ERR The command has no key arguments");
-  }
-  if (!model::ArityFits(*spec, line.size())) {
+  const ServerCommand* const of_server = FindServerCommand(line[0]);
+  if (spec == nullptr && of_server == nullptr) return Reply::Error("ERR Invalid command specified");
+  if (spec == nullptr && of_server->last_key == 0)
+    return Reply::Error("ERR The command has no key arguments");
+  if (spec != nullptr ? !model::ArityFits(*spec, line.size())
+                      : !ArityFits(of_server->arity, line.size())) {
     return Reply::Error("ERR Invalid number of arguments specified for command");
   }
   line.erase(line.begin());
+  if (spec == nullptr) {
+    if (of_server->last_key > 0) line.resize(static_cast<size_t>(of_server->last_key));
+    return Reply::Array(model::Bulks(line));
+  }
   const model::Command command{spec, std::move(line)};
   std::vector<Reply> keys;
   for (std::string_view key : command.Keys()) keys.push_back(Reply::Bulk(std::string(key)));

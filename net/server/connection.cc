@@ -3,10 +3,9 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
-#include <boost/asio/buffer.hpp>
-#include <chrono>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
@@ -14,12 +13,12 @@
 #include "net/server/keyless_scripts.h"
 #include "net/server/outcome.h"
 #include "net/server/permissions.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 
 namespace {
 
-using boost::system::error_code;
 using model::Reply;
 
 // Pump yields to other connections after this time. Keyless scripts run inline and may be slow.
@@ -43,23 +42,13 @@ bool LoadsStore(const ServerCommand& command) {
   return std::ranges::find(kNames, command.name) != std::end(kNames);
 }
 
-std::string TextOf(const boost::asio::ip::tcp::endpoint& endpoint) {
-  const std::string address = endpoint.address().to_string();
-  return (endpoint.address().is_v6() ? "[" + address + "]" : address) + ":" +
-         std::to_string(endpoint.port());
-}
-
 }  // namespace
 
-Connection::Connection(Socket socket, ServerCore* core, uint64_t id)
-    : socket_(std::move(socket)), core_(core) {
-  error_code ignored;
-  socket_.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-  socket_.set_option(boost::asio::socket_base::keep_alive(true), ignored);
-  socket_.non_blocking(true, ignored);
+Connection::Connection(std::unique_ptr<Stream> stream, ServerCore* core, uint64_t id)
+    : stream_(std::move(stream)), core_(core) {
   session_.id = id;
-  session_.address = TextOf(socket_.remote_endpoint(ignored));
-  session_.local_address = TextOf(socket_.local_endpoint(ignored));
+  session_.address = ToString(stream_->remote());
+  session_.local_address = ToString(stream_->local());
   session_.since = session_.last_command = core_->clock->Now();
   if (!core_->shared->users->needed()) session_.user = "default";
   core_->clients.emplace(session_.id, this);
@@ -74,11 +63,8 @@ void Connection::Start() {
 }
 
 void Connection::CheckIdle() {
-  if (session_.waits.has_value() && !reading_) {  // no pending read would detect a disconnect
-    error_code gone;
-    socket_.remote_endpoint(gone);
-    if (gone) return Close();
-  }
+  // A blocked client may have no outstanding read that would detect a disconnect.
+  if (session_.waits.has_value() && !reading_ && stream_->broken()) return Close();
   const Duration timeout = core_->shared->idle_timeout;
   if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
     return;
@@ -95,17 +81,16 @@ void Connection::Read() {
   reading_ = true;
   std::span<char> space = in_.Space();
   if (session_.user.empty()) space = space.first(std::min(space.size(), LoginBudget::kBufferBytes));
-  socket_.async_read_some(boost::asio::buffer(space.data(), space.size()),
-                          [self = Ptr(this)](error_code error, size_t bytes) {
-                            self->reading_ = false;
-                            if (!self->closed_) self->OnRead(error, bytes);
-                          });
+  stream_->Read(space, [self = Ptr(this)](absl::StatusOr<size_t> bytes) {
+    self->reading_ = false;
+    if (!bytes.ok()) return self->Close();
+    self->OnRead(*bytes);
+  });
 }
 
-void Connection::OnRead(error_code error, size_t bytes) {
+void Connection::OnRead(size_t bytes) {
   // Commands received before EOF are still answered: "printf 'PING\r\n' | nc" expects that.
-  input_ended_ = error == boost::asio::error::eof;
-  if (error && !input_ended_) return Close();
+  input_ended_ = bytes == 0;
   core_->counters.bytes_in += bytes;
   session_.last_command = core_->clock->Now();
   if (output_ended_) return Read();
@@ -116,7 +101,7 @@ void Connection::OnRead(error_code error, size_t bytes) {
 
 bool Connection::MustWait() const {
   return session_.closing || in_line_ || session_.waits.has_value() || barrier_ != nullptr ||
-         (after_barrier_ && replies_.size() > 0) ||
+         (after_barrier_ && replies_.size() > 0 && !PLANTED_BUG(kBarrierOvertaken)) ||
          replies_.size() >= core_->options.pipeline_max || core_->admission->IsUsedUp(share_) ||
          output_bytes() >= core_->options.output_pause_bytes || IsOverBudget();
 }
@@ -222,13 +207,14 @@ void Connection::Run(std::vector<std::string>& argv) {
   if (core_->shared->monitors > 0) NotifyMonitors(*core_, *this, argv);
   core_->shared->scripts.Resolve(argv);
   if (session_.transaction.open && !IsAboutTransactions(argv[0])) {
-    return Fill(Reserve(), session_.transaction.Queue(std::move(argv)));
+    return Fill(Reserve(), session_.transaction.Queue(*core_, std::move(argv)));
   }
   if (session_.subscriptions > 0 && session_.protocol == 2 && !IsForListeners(argv[0])) {
     return Fill(Reserve(), OnlyForListenersError(argv[0]));
   }
   if (const ServerCommand* command = turned_away_ ? nullptr : FindServerCommand(argv[0])) {
-    after_barrier_ = IsBarrier(*command, argv, session_);
+    after_barrier_ = IsBarrier(*command, argv, session_) ||
+                     (command->last_key < 0 && argv.size() - 1 > RequestsAtOnce(*core_->backend));
     if (after_barrier_ && replies_.size() > 0) {
       barrier_ = command;
       barrier_argv_ = std::move(argv);
@@ -238,8 +224,9 @@ void Connection::Run(std::vector<std::string>& argv) {
   }
   // Always consume the request id, or the next command could get this command's reply.
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
+  if (PLANTED_BUG(kRequestNameKept) && id.client != ClientId(0)) session_.request_id = id;
   if (turned_away_) return TurnAway();
-  auto parsed = ParseClientCommand(std::move(argv));
+  auto parsed = ParseClientCommand(*core_, std::move(argv));
   if (auto* error = std::get_if<Reply>(&parsed)) return Fill(Reserve(), std::move(*error));
   RunData(std::move(std::get<model::Command>(parsed)), id);
 }
@@ -293,13 +280,15 @@ void Connection::RunData(model::Command command, const RequestId& id) {
   }
   uint64_t bytes = command.KeyCount() * kBytesOfRequest;
   for (const std::string& arg : command.args) bytes += arg.size();
+  // Later commands would overtake the parts that are not submitted at once, so they have to wait.
+  after_barrier_ = command.KeyCount() > RequestsAtOnce(*core_->backend);
   FanOut(*core_->backend, command, session_.id, Defer(bytes));
 }
 
 void Connection::Submit(model::Command command, std::string_view object, const RequestId& id) {
   Request request;
   request.object = object;
-  request.connection = session_.id;
+  request.connection = MUTATE(kPipelineUnordered, session_.id, 0);
   request.id = id;
   // A retry does not block: only the log knows whether the first attempt took the last element.
   const bool takes_again = id.client != ClientId(0) && !id.first && command.MayWrite();
@@ -327,11 +316,10 @@ void Connection::NoteIfSlow(const Begun& begun) {
   const Duration threshold = core_->shared->slow_above;
   if (threshold < Duration() || took <= threshold) return;
   constexpr size_t kShownMax = 128;
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
   const auto slow_log = core_->shared->slow_log.Lock();
   SlowCommand* const command = slow_log->Add();
   if (command == nullptr) return;
-  command->unix_s = std::chrono::duration_cast<std::chrono::seconds>(now).count();
+  command->unix_s = core_->clock->WallNow().ms / 1000;
   command->took = took;
   command->words.resize(begun.key.empty() ? 1 : 2);
   command->words[0] = begun.name;
@@ -434,13 +422,11 @@ void Connection::Flush() {
       if (std::exchange(wrote, true)) return ScheduleFlush();  // yield to other connections
       writing_.swap(out_);
     }
-    error_code error;
-    const size_t n = socket_.write_some(
-        boost::asio::buffer(writing_.data() + written_, writing_.size() - written_), error);
-    if (error == boost::asio::error::would_block) return WaitWritable();
-    if (error) return Close();
-    core_->counters.bytes_out += n;
-    written_ += n;
+    const absl::StatusOr<size_t> n = stream_->TryWrite(std::string_view(writing_).substr(written_));
+    if (!n.ok()) return Close();
+    if (*n == 0) return WaitWritable();
+    core_->counters.bytes_out += *n;
+    written_ = MUTATE(kPartialWriteLosesRest, written_ + *n, writing_.size());
   }
   const bool barrier_is_due = barrier_ != nullptr && replies_.size() == 0;
   if (barrier_is_due || ((held_back_ || !reading_) && !MustWait())) SchedulePump();
@@ -451,17 +437,17 @@ void Connection::WaitWritable() {
   CloseIfSlow();
   if (closed_) return;
   waiting_writable_ = true;
-  ReadAhead();
-  socket_.async_wait(Socket::wait_write, [self = Ptr(this)](error_code error) {
+  stream_->WaitWritable([self = Ptr(this)](absl::Status status) {
     self->waiting_writable_ = false;
-    if (self->closed_) return;
-    if (error) return self->Close();
+    if (!status.ok()) return self->Close();
     self->Flush();
   });
+  ReadAhead();
 }
 
 void Connection::CloseIfSlow() {
-  if (closed_ || output_bytes() <= core_->options.output_bytes_max) return;
+  if (closed_ || PLANTED_BUG(kOutputUnbounded) || output_bytes() <= core_->options.output_bytes_max)
+    return;
   ++core_->counters.connections_closed_slow;
   core_->log->warn("client {}: closed, it does not read its replies ({} bytes are pending)",
                    session_.address, output_bytes());
@@ -490,9 +476,9 @@ void Connection::Close() {
   StopMonitoring(*core_, session_.id);
   core_->clients.erase(session_.id);
   --core_->sockets;
-  error_code ignored;
-  socket_.shutdown(Socket::shutdown_both, ignored);
-  socket_.close(ignored);
+  // The client sees the end of the stream even if unread commands then cause a reset.
+  if (!output_ended_) stream_->ShutdownWrite();
+  stream_.reset();
   // Release the reference from Start later, because the callers still use this object.
   core_->executor->Post([since_start = Ptr(this, /*add_ref=*/false)] {});
 }

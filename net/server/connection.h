@@ -10,16 +10,17 @@
 
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "core/model/command.h"
+#include "core/runtime/stream.h"
 #include "net/resp/request_parser.h"
 #include "net/server/byte_queue.h"
 #include "net/server/core.h"
 #include "net/server/reply_queue.h"
 #include "net/server/server_command.h"
-#include "net/transport/socket.h"
 
 namespace paxosstore::net {
 
@@ -30,9 +31,11 @@ class Connection final
     : public ServerClient,
       public boost::intrusive_ref_counter<Connection, boost::thread_safe_counter> {
  public:
-  // Takes over the accepted `socket` and registers the connection under `id` with `core`, which
+  using Ptr = boost::intrusive_ptr<Connection>;
+
+  // Takes over the accepted `stream` and registers the connection under `id` with `core`, which
   // must outlive it.
-  Connection(Socket socket, ServerCore* core, uint64_t id);
+  Connection(std::unique_ptr<Stream> stream, ServerCore* core, uint64_t id);
   ~Connection() override;
 
   // Starts reading. From now on the connection keeps itself alive until it is closed.
@@ -56,7 +59,6 @@ class Connection final
   size_t in_flight() const override { return replies_.size(); }
 
  private:
-  using Ptr = boost::intrusive_ptr<Connection>;
   // A command that is not answered yet.
   struct Begun {
     Instant at;
@@ -70,7 +72,7 @@ class Connection final
   void Read();
   void ReadAhead();
   void CountReadAhead(size_t bytes);
-  void OnRead(boost::system::error_code error, size_t bytes);
+  void OnRead(size_t bytes);
   // Executes the received commands until more input is needed or the connection has to wait.
   void Pump();
   bool MustWait() const;
@@ -109,7 +111,9 @@ class Connection final
   void AbandonLogin();
   bool MayLogFault();
 
-  Socket socket_;
+  // The stream is null once the connection is closed. Its outstanding completions hold references
+  // to this object, so Close has to destroy it.
+  std::unique_ptr<Stream> stream_;
   ServerCore* core_;
   RequestParser parser_;
   ByteQueue in_;

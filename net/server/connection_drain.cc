@@ -3,11 +3,9 @@
 // A reply may carry the only copy of an element. If a socket is closed and the client then sends
 // anything, the kernel resets the connection and drops the replies that it has not delivered. So
 // the socket stays open until the client has acknowledged all bytes and has stopped sending.
-#include <linux/sockios.h>
-#include <sys/ioctl.h>
-
 #include <algorithm>
 
+#include "core/base/planted_bug.h"
 #include "net/server/connection.h"
 
 namespace paxosstore::net {
@@ -19,15 +17,10 @@ constexpr Duration kQuietBeforeClose = Milliseconds(250);
 // of the refusals.
 constexpr Duration kRefuseFor = Milliseconds(500);
 
-// Returns the number of sent bytes that TCP has not acknowledged. A FIN counts as one byte.
-int UnacknowledgedBytes(Socket& socket) {
-  int bytes = 0;
-  return ioctl(socket.native_handle(), SIOCOUTQ, &bytes) == 0 ? bytes : 0;
-}
-
 }  // namespace
 
 void Connection::CheckDrained() {
+  if (PLANTED_BUG(kDrainCutsCommands)) return CloseFlushed();
   const Instant now = core_->clock->Now();
   // An unauthenticated client has no reply to lose, and must not be able to delay the shutdown.
   if (session_.user.empty() && now - *core_->draining_since >= kRefuseFor) return Close();
@@ -36,13 +29,12 @@ void Connection::CheckDrained() {
     return;
   }
   if (pump_scheduled_) return;
-  boost::system::error_code ignored;
   const bool is_quiet = now - std::max(busy_at_, session_.last_command) >= kQuietBeforeClose &&
-                        socket_.available(ignored) == 0;
-  if (is_quiet && UnacknowledgedBytes(socket_) <= (output_ended_ ? 1 : 0)) return Close();
+                        stream_->unread_bytes() == 0;
+  if (is_quiet && stream_->unacknowledged_bytes() <= (output_ended_ ? 1u : 0u)) return Close();
   if (is_quiet || output_ended_ || now - *core_->draining_since < kRefuseFor) return;
   output_ended_ = true;
-  socket_.shutdown(Socket::shutdown_send, ignored);
+  stream_->ShutdownWrite();
 }
 
 void Connection::CloseFlushed() {

@@ -16,9 +16,9 @@
 #include "absl/functional/any_invocable.h"
 #include "core/model/reply.h"
 #include "core/runtime/clock.h"
-#include "core/runtime/executor.h"
-#include "net/asio/asio_executor.h"
-#include "net/asio/system_random.h"
+#include "core/runtime/event_loop.h"
+#include "core/runtime/random.h"
+#include "core/runtime/system.h"
 #include "net/server/admission.h"
 #include "net/server/backend.h"
 #include "net/server/key_walk.h"
@@ -103,7 +103,9 @@ struct alignas(kCacheLine) ServerCore {
   ServerOptions options;
   NodeFacts node;
   Backend* backend = nullptr;
+  System* system = nullptr;
   Clock* clock = nullptr;
+  std::unique_ptr<Random> random;
   std::shared_ptr<spdlog::logger> log;
   Instant started;
   // When the server began its clean shutdown (Server::Drain); nullopt until then.
@@ -118,9 +120,12 @@ struct alignas(kCacheLine) ServerCore {
 
   SharedState* shared = nullptr;
   size_t thread = 0;  // index of this core in SharedState::cores
-  AsioExecutor* executor = nullptr;
-  // The number of `clients`, plus the accepted sockets that are being handed to this loop.
+  EventLoop* executor = nullptr;
+  // The number of `clients` plus the number of `arriving` connections.
   std::atomic<size_t> sockets = 0;
+  // The accepted connections that are being handed to this loop, by client id. They are kept here
+  // and not in the posted work, because a stream must not outlive its loop.
+  Locked<absl::btree_map<uint64_t, std::unique_ptr<Stream>>> arriving;
   std::atomic<bool> has_monitors = false;
   // The pub/sub subscriptions of this loop's clients. They are locked because other loops read
   // them: inside MULTI, a PUBLISH has to return its subscriber count synchronously.
@@ -154,6 +159,8 @@ struct SharedState {
   // The total bytes that connections have read ahead while their commands could not run.
   alignas(kCacheLine) std::atomic<size_t> read_ahead = 0;
   std::atomic<uint64_t> next_waiter = 1;
+  // The time of the latest script without keys, in microseconds since the Unix epoch.
+  std::atomic<int64_t> keyless_time_us = 0;
   ScriptCache scripts;
   Locked<SlowLog> slow_log;
   // Redis settings that CONFIG SET stores and CONFIG GET returns, but that have no effect.

@@ -8,11 +8,13 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/string_view.h"
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/reply_budget.h"
 #include "net/server/outcome.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 
@@ -81,7 +83,8 @@ void Join::Take(const std::vector<size_t>& keys, Reply reply) {
     error = model::ReplyBudget::Error();
   } else if (merge == Merge::kScatter) {
     CHECK_EQ(reply.items.size(), keys.size());
-    for (size_t i = 0; i < keys.size(); ++i) values[keys[i]] = std::move(reply.items[i]);
+    for (size_t i = 0; i < keys.size(); ++i)
+      values[MUTATE(kSplitValuesMisplaced, keys[i], keys[0] + i)] = std::move(reply.items[i]);
   }
 }
 
@@ -98,7 +101,7 @@ void Join::OnResult(const std::vector<size_t>& keys, Result result) {
 Reply Join::Whole() {
   if (failure.outcome != Outcome::kOk) {
     // If some parts were refused and others were done, the reply must not say "not done".
-    if (done > 0 && merge != Merge::kScatter && !unknown) {
+    if (done > 0 && merge != Merge::kScatter && !unknown && !PLANTED_BUG(kDoneInPartIsNotDone)) {
       return Reply::Error("UNKNOWN done in part, refused in part: " + failure.reason);
     }
     if (unknown) failure.outcome = Outcome::kUnknown;
@@ -130,15 +133,18 @@ void FanOut(Backend& backend, const Command& command, uint64_t connection, Answe
   join->waiting = parts.size();
   join->failure.outcome = Outcome::kOk;
   join->values.resize(command.KeyCount());
+  std::vector<Request> requests;
+  requests.reserve(parts.size());
   for (Part& part : parts) {
-    Request request;
+    Request& request = requests.emplace_back();
     request.object = std::move(part.object);
     request.connection = connection;
     request.commands.push_back(std::move(part.command));
-    backend.Submit(std::move(request), [join, keys = std::move(part.keys)](Result result) mutable {
-      join->OnResult(keys, std::move(result));
-    });
   }
+  SubmitAll(backend, std::move(requests),
+            [join, parts = std::move(parts)](size_t i, Result result) {
+              join->OnResult(parts[i].keys, std::move(result));
+            });
 }
 
 }  // namespace paxosstore::net

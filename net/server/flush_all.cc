@@ -3,15 +3,17 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/model/command.h"
 #include "net/server/object_walk.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 namespace {
 
-// The number of objects that are cleared concurrently.
-constexpr uint32_t kClearedAtOnce = 512;
+// The number of objects on one page of the walk.
+constexpr uint32_t kObjectsOfFlushPage = 512;
 
 struct Flush : std::enable_shared_from_this<Flush> {
   Backend* backend;
@@ -26,7 +28,7 @@ struct Flush : std::enable_shared_from_this<Flush> {
   Flush(Backend* of, ResultFn then) : backend(of), done(std::move(then)) {}
 
   void NextPage() {
-    walk.List(*backend, shard, page.upto, kClearedAtOnce,
+    walk.List(*backend, shard, page.upto, kObjectsOfFlushPage,
               [self = shared_from_this()](ObjectPage next) { self->Clear(std::move(next)); });
   }
 
@@ -38,16 +40,17 @@ struct Flush : std::enable_shared_from_this<Flush> {
     }
     open = page.objects.size();
     if (open == 0) return GoOn();
+    std::vector<Request> requests;
     for (const std::string& object : page.objects) {
-      Request request;
+      Request& request = requests.emplace_back();
       request.object = object;
       request.commands.push_back(model::ClearObject(object));
-      backend->Submit(std::move(request), [self = shared_from_this()](Result result) {
-        self->may_have_cleared |= result.outcome != Outcome::kRefused;
-        if (result.outcome != Outcome::kOk) self->failure = std::move(result);
-        if (--self->open == 0) self->GoOn();
-      });
     }
+    SubmitAll(*backend, std::move(requests), [self = shared_from_this()](size_t, Result result) {
+      self->may_have_cleared |= result.outcome != Outcome::kRefused;
+      if (result.outcome != Outcome::kOk) self->failure = std::move(result);
+      if (--self->open == 0) self->GoOn();
+    });
   }
 
   void GoOn() {

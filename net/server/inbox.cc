@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "core/base/codec.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
 
@@ -25,6 +26,7 @@ Inbox::Received Inbox::Receive(const RelaySegment& segment) {
     next_ = segment.offset;
     partial_.clear();
   }
+  if (PLANTED_BUG(kRelayedTwice)) next_ = segment.offset;
   // After a reconnection the peer retransmits unacknowledged bytes. Skip the duplicates.
   if (const uint64_t repeated = next_ - segment.offset; repeated < segment.bytes.size()) {
     partial_.append(segment.bytes, repeated);

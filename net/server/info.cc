@@ -1,8 +1,4 @@
 // INFO, in Redis's text format: "# Section", then "name:value" lines.
-#include <sys/resource.h>
-#include <unistd.h>
-
-#include <fstream>
 #include <utility>
 
 #include "absl/strings/escaping.h"
@@ -31,8 +27,9 @@ std::string ServerSection(const Source& from) {
       "arch_bits:64\r\nmultiplexing_api:epoll\r\nprocess_id:%d\r\ntcp_port:%u\r\n"
       "uptime_in_seconds:%d\r\nuptime_in_days:%d\r\nconfig_file:%s\r\n"
       "data_format:%u\r\nnewest_data_format:%u\r\nnewest_data_format_awaits:%s\r\n",
-      node.version, getpid(), node.port, uptime, uptime / 86'400, node.config_file,
-      node.data_formats.now, node.data_formats.newest, NodesText(node.data_formats.awaited));
+      node.version, from.core.system->process_id(), node.port, uptime, uptime / 86'400,
+      node.config_file, node.data_formats.now, node.data_formats.newest,
+      NodesText(node.data_formats.awaited));
 }
 
 std::string ClientsSection(const Source& from) {
@@ -42,15 +39,8 @@ std::string ClientsSection(const Source& from) {
       from.server.in_flight);
 }
 
-// Returns the resident set size from /proc/self/statm, or 0 if that file cannot be read.
-uint64_t ResidentBytes() {
-  uint64_t size = 0, resident = 0;
-  std::ifstream("/proc/self/statm") >> size >> resident;
-  return resident * static_cast<uint64_t>(sysconf(_SC_PAGESIZE));
-}
-
-std::string MemorySection(const Source&) {
-  const uint64_t bytes = ResidentBytes();
+std::string MemorySection(const Source& from) {
+  const uint64_t bytes = from.core.system->usage().resident_bytes;
   return absl::StrFormat(
       "used_memory:%u\r\nused_memory_rss:%u\r\nmaxmemory:0\r\nmaxmemory_policy:noeviction\r\n",
       bytes, bytes);
@@ -145,15 +135,15 @@ std::string TransportSection(const Source& from) {
   return text;
 }
 
-double SecondsOf(const timeval& time) {
-  return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+std::string SecondsText(Duration time) {
+  const int64_t us = time.ns / 1000;
+  return absl::StrFormat("%d.%06d", us / 1'000'000, us % 1'000'000);
 }
 
-std::string CpuSection(const Source&) {
-  rusage usage{};
-  getrusage(RUSAGE_SELF, &usage);
-  return absl::StrFormat("used_cpu_sys:%.6f\r\nused_cpu_user:%.6f\r\n", SecondsOf(usage.ru_stime),
-                         SecondsOf(usage.ru_utime));
+std::string CpuSection(const Source& from) {
+  const ProcessUsage usage = from.core.system->usage();
+  return absl::StrFormat("used_cpu_sys:%s\r\nused_cpu_user:%s\r\n", SecondsText(usage.system_time),
+                         SecondsText(usage.user_time));
 }
 
 // Every node answers CLUSTER SLOTS. Cluster-aware clients check this field before they send it.

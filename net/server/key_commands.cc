@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
@@ -36,7 +37,8 @@ struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
         if (!model::MatchesGlob(key.name, self->pattern)) continue;
         self->found.push_back(Reply::Bulk(std::move(key.name)));
       }
-      if (page.next.has_value()) return self->Continue(*page.next);
+      if (page.next.has_value() && !PLANTED_BUG(kKeysEndsAfterOnePage))
+        return self->Continue(*page.next);
       std::move(self->answer)(Reply::Array(std::move(self->found)));
     };
     ReadKeys(*backend, from, kObjectsAtOnce, std::move(collect), &walk);
@@ -58,7 +60,7 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
                if (!page.next.has_value()) ++self->ends;
                self->core->random_from = std::move(page.next).value_or(KeyPosition());
                if (!page.keys.empty()) {
-                 const uint64_t pick = SystemRandom().Next(Draw::kKnob) % page.keys.size();
+                 const uint64_t pick = self->core->random->Below(Draw::kClient, page.keys.size());
                  return std::move(self->answer)(Reply::Bulk(std::move(page.keys[pick].name)));
                }
                // Give up only when the walk reaches the end for the second time, because the first
@@ -138,14 +140,21 @@ OptionalReply Keys(ServerCall& call) {
 
 OptionalReply Scan(ServerCall& call) {
   Backend& backend = *call.core.backend;
-  const std::optional<ScanPosition> from = ParseScanCursor(call.argv[1], backend.shards());
+  std::optional<ScanPosition> from = ParseScanCursor(call.argv[1], backend.shards());
+  // With this bug, the top byte of a cursor names the only node that knows it.
+  const uint64_t owner =
+      MUTATE(kUnknownCursorRestarts, 0, uint64_t{call.core.node.self.value()} << 56);
+  if (PLANTED_BUG(kUnknownCursorRestarts)) {
+    const uint64_t own = model::ParseCursor(call.argv[1]).value_or(0) ^ owner;
+    from = ParseScanCursor(std::to_string(own), backend.shards()).value_or(ScanPosition());
+  }
   if (!from.has_value()) return model::CursorError();
   std::optional<Reply> error;
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 2, error, true);
   if (error.has_value()) return error;
   if (!backend.QuorumReachable()) return ClusterDownError();
   const auto count = static_cast<uint32_t>(std::min<uint64_t>(options.count, kObjectsAtOnce));
-  auto reply = [shards = backend.shards(), answer = call.client.Defer(),
+  auto reply = [shards = backend.shards(), owner, answer = call.client.Defer(),
                 pattern = std::string(options.pattern.value_or("*")),
                 type = std::string(options.type.value_or(""))](ScanPage page) mutable {
     if (page.error.has_value()) return std::move(answer)(*std::move(page.error));
@@ -156,7 +165,9 @@ OptionalReply Scan(ServerCall& call) {
         found.push_back(Reply::Bulk(std::move(key.name)));
       }
     }
-    std::move(answer)(model::CursorReply(ScanCursorOf(page.next, shards), std::move(found)));
+    uint64_t cursor = ScanCursorOf(page.next, shards);
+    if (PLANTED_BUG(kUnknownCursorRestarts) && cursor != 0) cursor ^= owner;
+    std::move(answer)(model::CursorReply(cursor, std::move(found)));
   };
   ScanKeys(backend, *from, count, std::move(reply));
   return std::nullopt;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/object_of_key.h"
+#include "core/base/planted_bug.h"
 #include "net/server/outcome.h"
 #include "net/server/page_selector.h"
 
@@ -59,6 +60,8 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
     objects = std::move(listed.objects);
     std::ranges::stable_sort(objects, {}, PlaceOfObject);
     page.next = {from.shard, listed.next_place};
+    if (PLANTED_BUG(kScanSkipsLastObject) && !listed.finished && !objects.empty())
+      objects.pop_back();
     if (from.key_place > 0) return SelectKeysAt(from.object_place, from.key_place);
     ReadKeysOf(*backend, from.shard, objects,
                [self = shared_from_this()](KeyPage read) { self->OnRead(std::move(read)); });

@@ -7,6 +7,7 @@
 
 #include "core/model/command.h"
 #include "net/server/outcome.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 namespace {
@@ -57,15 +58,15 @@ void ReadObjects(std::shared_ptr<KeyJoin> join, std::vector<std::string> objects
                  const std::string& from) {
   if (objects.empty()) return std::move(join->done)(std::move(join->page));
   join->waiting = objects.size();
-  for (std::string& object : objects) join->parts.push_back({std::move(object), {}, {}});
-  for (size_t i = 0; i < objects.size(); ++i) {
-    Request request;
-    request.object = join->parts[i].object;
-    request.commands.push_back(model::ListKeys(request.object, from, kKeysOfObject + 1));
-    join->backend->Submit(std::move(request), [join, i](Result result) {
-      join->Take(join->parts[i], std::move(result));
-    });
+  std::vector<Request> requests;
+  for (std::string& object : objects) {
+    Request& request = requests.emplace_back();
+    request.object = object;
+    request.commands.push_back(model::ListKeys(object, from, kKeysOfObject + 1));
+    join->parts.push_back({std::move(object), {}, {}});
   }
+  SubmitAll(*join->backend, std::move(requests),
+            [join](size_t i, Result result) { join->Take(join->parts[i], std::move(result)); });
 }
 
 }  // namespace

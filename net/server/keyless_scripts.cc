@@ -2,20 +2,19 @@
 
 #include <algorithm>
 #include <atomic>
-#include <chrono>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
-#include "net/asio/system_random.h"
+#include "net/server/core.h"
 
 namespace paxosstore::net {
 namespace {
 
-int64_t NextKeylessTimeUs() {
-  static std::atomic<int64_t> last_us = 0;
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const int64_t now_us = std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+int64_t NextKeylessTimeUs(ServerCore& core) {
+  std::atomic<int64_t>& last_us = core.shared->keyless_time_us;
+  const int64_t now_us = core.system->UnixMicroseconds();
   int64_t before = last_us.load();
   while (!last_us.compare_exchange_weak(before, std::max(now_us, before + 1))) {
   }
@@ -24,19 +23,21 @@ int64_t NextKeylessTimeUs() {
 
 }  // namespace
 
-std::variant<model::Command, model::Reply> ParseClientCommand(std::vector<std::string> argv) {
+std::variant<model::Command, model::Reply> ParseClientCommand(ServerCore& core,
+                                                              std::vector<std::string> argv) {
   const bool no_keys = argv.size() > 2 && argv[2] == "0";
   const model::CommandSpec* const spec = no_keys ? model::FindCommand(argv[0]) : nullptr;
   if (spec == nullptr || spec->group != model::CommandGroup::kScripting) {
     return model::ParseCommand(std::move(argv));
   }
-  static thread_local SystemRandom random;
   argv.erase(argv.begin());
-  const int64_t time_us = NextKeylessTimeUs();
+  const int64_t time_us =
+      MUTATE(kKeylessTimeRepeats, NextKeylessTimeUs(core), core.system->UnixMicroseconds());
   model::WholeState state;
   state.head.stamp_ms = time_us / 1000;
   state.head.script_time_us = time_us - 1;  // TIME returns the next microsecond
-  return model::Evaluate({spec, std::move(argv), random.Next(Draw::kClient)}, state).reply;
+  const uint64_t seed = MUTATE(kKeylessSeedRepeats, core.random->Next(Draw::kClient), 0);
+  return model::Evaluate({spec, std::move(argv), seed}, state).reply;
 }
 
 }  // namespace paxosstore::net

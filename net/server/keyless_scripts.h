@@ -10,10 +10,13 @@
 
 namespace paxosstore::net {
 
+struct ServerCore;
+
 // Parses `argv` into a command, or returns an error reply. A script without keys is run at once,
 // and its reply is returned instead. Such a script gets a fresh random seed, and a wall-clock time
-// later than that of all earlier ones in this process. Thread-safe.
-std::variant<model::Command, model::Reply> ParseClientCommand(std::vector<std::string> argv);
+// later than that of all earlier ones at this node. `core` is that of the calling loop.
+std::variant<model::Command, model::Reply> ParseClientCommand(ServerCore& core,
+                                                              std::vector<std::string> argv);
 
 }  // namespace paxosstore::net
 

@@ -1,6 +1,5 @@
 // DBSIZE, FLUSHALL, WAIT and TIME: commands about the server as a whole.
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "core/model/errors.h"
@@ -50,9 +49,8 @@ OptionalReply Wait(ServerCall& call) {
   return Reply::Integer(static_cast<int64_t>(holders / 2));
 }
 
-OptionalReply Time(ServerCall&) {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const int64_t us = std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+OptionalReply Time(ServerCall& call) {
+  const int64_t us = call.core.system->UnixMicroseconds();
   return Reply::Array(
       {Reply::Bulk(std::to_string(us / 1'000'000)), Reply::Bulk(std::to_string(us % 1'000'000))});
 }

@@ -13,16 +13,14 @@
 #include <memory>
 #include <string>
 
-#include "net/asio/asio_executor.h"
+#include "core/runtime/event_loop.h"
 #include "net/server/inbox.h"
 #include "net/server/node_facts.h"
 #include "net/server/users.h"
-#include "net/transport/name_lookup.h"
-#include "net/transport/socket.h"
 
 namespace paxosstore::net {
 
-class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
+class LegacyRelay {
  public:
   // Callbacks that report the progress of the relayed messages. Both may run inside Send.
   struct Hooks {
@@ -33,39 +31,44 @@ class LegacyRelay : public std::enable_shared_from_this<LegacyRelay> {
 
   // Creates a pub/sub relay to one node of an older version. `users` supplies the password for that
   // node's client port. `loop` must outlive this object.
-  LegacyRelay(AsioExecutor* loop, const Users& users, Hooks hooks);
+  LegacyRelay(EventLoop* loop, const Users& users, Hooks hooks);
+  // Closes the connection without running a hook. REQUIRES: the caller is not a hook.
+  ~LegacyRelay();
+  LegacyRelay(const LegacyRelay&) = delete;
+  LegacyRelay& operator=(const LegacyRelay&) = delete;
 
   // Sends the published messages in `segment` to the client port of `peer`, and connects first if
   // necessary.
   void Send(const NodeFacts::Peer& peer, const RelaySegment& segment);
-  // Closes the connection permanently. No hook runs after this call.
-  void Stop();
 
  private:
-  enum class State : uint8_t { kIdle, kDialling, kUp, kResting, kStopped };
+  enum class State : uint8_t { kIdle, kDialling, kUp, kResting };
 
   void Proceed();
   void Dial();
-  void Connect(const Endpoints& found);
+  void Connect(const std::string& address);
   void Write();
   void Read();
   void Fail(const std::string& reason);
 
-  AsioExecutor* const loop_;
+  EventLoop* const loop_;
   const Hooks hooks_;
   // The encoded AUTH command that is sent first on each connection; empty if no login is required.
   std::string login_;
   NodeFacts::Peer peer_;
-  NameLookup lookup_;
-  Socket socket_;
   State state_ = State::kIdle;
   Inbox inbox_;
   RelayAck received_;  // the acknowledgement to report when `waiting_` has been written
   // The number of sent commands whose replies have not arrived.
   int64_t unanswered_ = 0;
+  // The encoded commands that the connection has not accepted yet.
   std::string waiting_;
-  std::string writing_;
+  bool waiting_writable_ = false;
   std::array<char, 4096> replies_;
+  TimerId rest_;
+  // The name look-up or the connection attempt that is in progress.
+  std::unique_ptr<Pending> dialling_;
+  std::unique_ptr<Stream> stream_;
 };
 
 }  // namespace paxosstore::net

@@ -1,23 +1,19 @@
 #include "net/server/metrics.h"
 
-#include <boost/beast/core/basic_stream.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http.hpp>
-#include <chrono>
+#include <algorithm>
+#include <array>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "absl/strings/str_format.h"
-#include "net/transport/listen.h"
+#include "absl/strings/str_split.h"
 
 namespace paxosstore::net {
 namespace {
 
-namespace http = boost::beast::http;
-using boost::system::error_code;
-using Stream =
-    boost::beast::basic_stream<boost::asio::ip::tcp, boost::asio::io_context::executor_type>;
-
-constexpr std::chrono::seconds kExchangeMax{10};
+constexpr Duration kExchangeMax = Seconds(10);
+constexpr size_t kHttpHeaderBytesMax = 8 << 10;
 constexpr Duration kListenAgainAfter = Milliseconds(100);
 // This port needs no password, so each request is charged to the LoginBudget as this many bytes.
 constexpr size_t kBytesOfExchange = 16 << 10;
@@ -103,80 +99,101 @@ std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
   return text.Take();
 }
 
-// Serves one HTTP request and then closes the connection.
+// Serves one HTTP request and then closes the connection. Only the request line is interpreted.
 class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  Exchange(Socket socket, ServerCore* core) : stream_(std::move(socket)), core_(core) {}
+  Exchange(std::unique_ptr<Stream> stream, ServerCore* core)
+      : core_(core), stream_(std::move(stream)) {}
+  ~Exchange() { Close(); }
 
   void Start() {
-    stream_.expires_after(kExchangeMax);
-    http::async_read(stream_, buffer_, request_,
-                     [self = shared_from_this()](error_code error, size_t) {
-                       if (error) return self->stream_.close();
-                       self->Answer();
-                     });
+    deadline_ = core_->executor->After(kExchangeMax, [this] { Close(); });
+    Read();
   }
-  void Close() { stream_.close(); }
+  bool closed() const { return stream_ == nullptr; }
 
  private:
+  void Close() {
+    core_->executor->Cancel(deadline_);
+    stream_.reset();
+  }
+
+  void Read() {
+    stream_->Read(chunk_, [this](absl::StatusOr<size_t> bytes) {
+      if (!bytes.ok() || *bytes == 0) return Close();
+      request_.append(chunk_.data(), *bytes);
+      if (request_.find("\r\n\r\n") != std::string::npos) return Answer();
+      if (request_.size() > kHttpHeaderBytesMax) return Close();
+      Read();
+    });
+  }
+
   void Answer() {
-    if (request_.method() != http::verb::get || request_.target() != "/metrics") {
-      return Send(http::status::not_found, "GET /metrics has the counters of this node\n");
+    const std::string line = request_.substr(0, request_.find("\r\n"));
+    const std::vector<std::string> words = absl::StrSplit(line, ' ');
+    if (words.size() != 3 || (words[2] != "HTTP/1.0" && words[2] != "HTTP/1.1")) return Close();
+    version_ = words[2];
+    if (words[0] != "GET" || words[1] != "/metrics")
+      return Send("404 Not Found", "GET /metrics has the counters of this node\n");
+    CollectFigures(*core_, [weak = weak_from_this()](const ServerFigures& figures,
+                                                     const BackendSnapshot& snapshot) {
+      const auto self = weak.lock();
+      if (self == nullptr || self->closed()) return;
+      self->Send("200 OK", MetricsText(*self->core_, figures, snapshot));
+    });
+  }
+
+  void Send(const char* status, const std::string& body) {
+    response_ = absl::StrFormat(
+        "%s %s\r\nConnection: close\r\nContent-Type: text/plain; version=0.0.4; charset=utf-8\r\n"
+        "Content-Length: %u\r\n\r\n%s",
+        version_, status, body.size(), body);
+    Write();
+  }
+
+  void Write() {
+    const absl::StatusOr<size_t> written = stream_->TryWrite(response_);
+    if (!written.ok()) return Close();
+    response_.erase(0, *written);
+    if (response_.empty()) {
+      stream_->ShutdownWrite();
+      return Close();
     }
-    CollectFigures(*core_, [self = shared_from_this()](const ServerFigures& figures,
-                                                       const BackendSnapshot& snapshot) {
-      self->Send(http::status::ok, MetricsText(*self->core_, figures, snapshot));
-    });
+    stream_->WaitWritable([this](absl::Status status) { status.ok() ? Write() : Close(); });
   }
 
-  void Send(http::status status, std::string text) {
-    response_.result(status);
-    response_.version(request_.version());
-    response_.keep_alive(false);
-    response_.set(http::field::content_type, "text/plain; version=0.0.4; charset=utf-8");
-    response_.body() = std::move(text);
-    response_.prepare_payload();
-    http::async_write(stream_, response_, [self = shared_from_this()](error_code, size_t) {
-      error_code ignored;
-      self->stream_.socket().shutdown(Socket::shutdown_both, ignored);
-    });
-  }
-
-  Stream stream_;
   ServerCore* core_;
-  boost::beast::flat_buffer buffer_{16 << 10};
-  http::request<http::empty_body> request_;
-  http::response<http::string_body> response_;
+  TimerId deadline_;
+  std::array<char, 1024> chunk_;
+  std::string request_;
+  std::string version_;
+  // The part of the response that the connection has not accepted yet.
+  std::string response_;
+  std::unique_ptr<Stream> stream_;
 };
 
-MetricsServer::MetricsServer(AsioExecutor* loop, ServerCore* core)
-    : loop_(loop), core_(core), acceptor_(loop->context()) {}
+MetricsServer::MetricsServer(EventLoop* loop, ServerCore* core) : loop_(loop), core_(core) {}
 
-MetricsServer::~MetricsServer() {
-  *alive_ = false;
-  loop_->Cancel(retry_);
-}
+MetricsServer::~MetricsServer() { loop_->Cancel(retry_); }
 
 absl::Status MetricsServer::Listen(const std::string& host, uint16_t port) {
-  return ListenOn(acceptor_, host, port);
+  auto listener = loop_->streams().Listen(host, port);
+  if (!listener.ok()) return listener.status();
+  listener_ = *std::move(listener);
+  return absl::OkStatus();
 }
 
 void MetricsServer::Accept() {
-  acceptor_.async_accept([this, alive = alive_](error_code error, Socket socket) {
-    if (!*alive || error == boost::asio::error::operation_aborted) return;
-    if (error) {
+  listener_->Accept([this](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+    if (!stream.ok()) {
       retry_ = loop_->After(kListenAgainAfter, [this] { Accept(); });
       return;
     }
     // Idle connections must not use up the store's file descriptors, nor block new connections.
-    std::erase_if(exchanges_, [](const std::weak_ptr<Exchange>& one) { return one.expired(); });
-    if (exchanges_.size() == kExchangesMax) {
-      exchanges_.front().lock()->Close();
-      exchanges_.pop_front();
-    }
-    const auto exchange = std::make_shared<Exchange>(std::move(socket), core_);
-    exchanges_.push_back(exchange);
-    exchange->Start();
+    std::erase_if(exchanges_, [](const std::shared_ptr<Exchange>& one) { return one->closed(); });
+    if (exchanges_.size() == kExchangesMax) exchanges_.pop_front();
+    exchanges_.push_back(std::make_shared<Exchange>(*std::move(stream), core_));
+    exchanges_.back()->Start();
     const Duration pause =
         core_->shared->login_budget.Lock()->Charge(kBytesOfExchange, core_->clock->Now());
     // A flood at the client port must not make scrapes time out.

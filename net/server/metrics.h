@@ -8,10 +8,9 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "net/asio/asio_executor.h"
+#include "core/runtime/event_loop.h"
 #include "net/server/core.h"
 #include "net/server/figures.h"
-#include "net/transport/socket.h"
 
 namespace paxosstore::net {
 
@@ -27,31 +26,31 @@ class MetricsServer {
 
   // Creates a server that runs on `loop` and reports the counters of `core`; both must outlive it.
   // Destroy it on the loop, or while the loop is not running.
-  MetricsServer(AsioExecutor* loop, ServerCore* core);
+  MetricsServer(EventLoop* loop, ServerCore* core);
   ~MetricsServer();
   MetricsServer(const MetricsServer&) = delete;
   MetricsServer& operator=(const MetricsServer&) = delete;
 
   // Binds the HTTP port and listens on it. Port 0 selects a free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
-  uint16_t port() const { return acceptor_.local_endpoint().port(); }
+  // Returns the HTTP port, or 0 if Listen has not opened one.
+  uint16_t port() const { return listener_ == nullptr ? 0 : listener_->port(); }
   // Starts accepting connections; does nothing unless Listen has opened a port. REQUIRES:
   // ServerCore::backend is set.
   void Start() {
-    if (acceptor_.is_open()) Accept();
+    if (listener_ != nullptr) Accept();
   }
 
  private:
   class Exchange;
   void Accept();
 
-  AsioExecutor* loop_;
+  EventLoop* loop_;
   ServerCore* core_;
-  Listener acceptor_;
+  std::unique_ptr<Listener> listener_;
   TimerId retry_;
   // The HTTP connections, oldest first.
-  std::deque<std::weak_ptr<Exchange>> exchanges_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  std::deque<std::shared_ptr<Exchange>> exchanges_;
 };
 
 }  // namespace paxosstore::net

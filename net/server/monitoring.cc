@@ -3,7 +3,6 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
-#include <chrono>
 
 #include "absl/strings/str_format.h"
 #include "core/model/errors.h"
@@ -40,8 +39,7 @@ void NotifyMonitors(ServerCore& core, ServerClient& from, const std::vector<std:
                           [&](std::string_view name) { return SameWord(argv[0], name); })) {
     return;
   }
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const int64_t us = std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+  const int64_t us = core.system->UnixMicroseconds();
   std::string line =
       absl::StrFormat("%d.%06d [0 %s]", us / 1'000'000, us % 1'000'000, from.session().address);
   for (const std::string& word : argv) line += " " + ToString(Reply::Bulk(word));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
 namespace {
@@ -10,7 +11,8 @@ namespace {
 void Arrange(const NodeFacts& facts, bool reaches_all, Placement::Nodes& order) {
   if (!reaches_all)
     std::ranges::stable_partition(order, [&](NodeId node) { return node != facts.self; });
-  const bool is_cut_off = facts.IsCutOffFrom(order, reaches_all);
+  const bool is_cut_off =
+      MUTATE(kCutOffNodeClaimsSlots, facts.IsCutOffFrom(order, reaches_all), false);
   std::ranges::stable_partition(
       order, [&](NodeId node) { return facts.down.contains(node) == is_cut_off; });
   // A new node may not have learned yet that the initial members have been removed.

@@ -2,7 +2,7 @@
 
 #include <crypt.h>
 
-#include <cstdlib>
+#include <array>
 #include <memory>
 
 namespace paxosstore::net {
@@ -14,11 +14,14 @@ std::string CryptPassword(const std::string& password, const std::string& settin
   return hash == nullptr || *hash == '*' ? "" : hash;
 }
 
-absl::StatusOr<std::string> HashPassword(const std::string& password) {
-  char* const setting = crypt_gensalt_ra(nullptr, 0, nullptr, 0);
-  if (setting == nullptr) return absl::UnavailableError("cannot generate a salt");
-  std::string hash = CryptPassword(password, setting);
-  std::free(setting);
+absl::StatusOr<std::string> HashPassword(System& system, const std::string& password) {
+  std::array<char, 16> salt;
+  system.FillSecurely(salt);
+  std::array<char, CRYPT_GENSALT_OUTPUT_SIZE> setting;
+  if (crypt_gensalt_rn(nullptr, 0, salt.data(), salt.size(), setting.data(), setting.size()) ==
+      nullptr)
+    return absl::UnavailableError("cannot generate a salt");
+  std::string hash = CryptPassword(password, setting.data());
   if (hash.empty())
     return absl::InvalidArgumentError("the password cannot be hashed: is it too long?");
   return hash;

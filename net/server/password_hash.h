@@ -5,12 +5,13 @@
 #include <string>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 
 // Hashes a new password with a random salt. This deliberately takes milliseconds. Returns an error
 // if the password is too long.
-absl::StatusOr<std::string> HashPassword(const std::string& password);
+absl::StatusOr<std::string> HashPassword(System& system, const std::string& password);
 // Returns false if no password could ever match `hash`.
 bool IsPasswordHash(const std::string& hash);
 // Hashes `password` with the method and salt of `hash`. The result equals `hash` if and only if the

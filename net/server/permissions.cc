@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/ascii.h"
+#include "core/base/planted_bug.h"
 #include "core/model/errors.h"
 #include "net/server/server_command.h"
 
@@ -27,8 +28,10 @@ bool MayRun(const Session& session, const std::vector<std::string>& argv) {
   if (session.user == Users::kNode) {
     return argv.size() > 1 && SameWord(argv[0], "cluster") && SameWord(argv[1], "deliver");
   }
-  if (!session.user.empty()) return true;
+  if (!session.user.empty() || MUTATE(kWrongPasswordAdmits, false, session.failed_logins > 0))
+    return true;
   const ServerCommand* const command = FindServerCommand(argv[0]);
+  if (PLANTED_BUG(kDataBeforePassword) && command == nullptr) return true;
   return command != nullptr && command->flags.find("no_auth") != std::string_view::npos;
 }
 

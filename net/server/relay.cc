@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "net/server/legacy_relay.h"
 #include "net/server/loops.h"
 #include "net/server/subscribers.h"
@@ -19,14 +20,11 @@ constexpr Duration kCheckOutboxEvery = Milliseconds(50);
 
 }  // namespace
 
-Relay::Relay(ServerCore* first) : core_(*first), outbox_(SystemRandom().Next(Draw::kKnob) | 1) {}
+Relay::Relay(ServerCore* first) : core_(*first), outbox_(first->random->Next(Draw::kKnob) | 1) {}
 
 Relay::~Relay() {
   core_.executor->Cancel(timer_);
   if (network_ != nullptr) network_->SetRelayHandlers({});
-  for (const auto& [node, peer] : peers_) {
-    if (peer.legacy != nullptr) peer.legacy->Stop();
-  }
 }
 
 void Relay::Attach(TcpNetwork* network) {
@@ -53,6 +51,7 @@ void Relay::FollowNodes() {
 
 void Relay::Send(std::string_view channel, std::string_view message) {
   if (peers_.empty()) return;
+  if (PLANTED_BUG(kBurstDropped) && outbox_.Lag(core_.clock->Now()) > Outbox::kWindowBytes) return;
   outbox_.Append(channel, message, core_.clock->Now());
   ScheduleFlush();
 }
@@ -72,8 +71,8 @@ bool Relay::IsCaughtUp() const {
 
 void Relay::OnConnected(NodeId node, uint16_t protocol) {
   Peer& peer = peers_[node];
-  if (protocol >= kProtocolOfRelay) {
-    if (peer.legacy != nullptr) std::exchange(peer.legacy, nullptr)->Stop();
+  if (protocol >= kProtocolOfRelay && !PLANTED_BUG(kRelayedOverClientPort)) {
+    peer.legacy.reset();
     // An acknowledgement may have been dropped while there was no connection.
     if (peer.delivered.stream != 0) network_->SendRelay(node, peer.delivered);
   } else if (peer.legacy == nullptr) {
@@ -87,7 +86,7 @@ void Relay::OnConnected(NodeId node, uint16_t protocol) {
   ScheduleFlush();
 }
 
-std::shared_ptr<LegacyRelay> Relay::MakeLegacyRelay(NodeId node) {
+std::unique_ptr<LegacyRelay> Relay::MakeLegacyRelay(NodeId node) {
   const auto acked = [this, node](const RelayAck& ack) { OnAck(node, ack); };
   const auto lost = [this, node](const std::string& reason) {
     ++core_.counters.pubsub_gaps;
@@ -95,7 +94,7 @@ std::shared_ptr<LegacyRelay> Relay::MakeLegacyRelay(NodeId node) {
     core_.log->warn("subscribers at node {}, which runs an older program, may miss messages: {}",
                     node.value(), reason);
   };
-  return std::make_shared<LegacyRelay>(core_.executor, *core_.shared->users,
+  return std::make_unique<LegacyRelay>(core_.executor, *core_.shared->users,
                                        LegacyRelay::Hooks{acked, lost});
 }
 
@@ -140,7 +139,6 @@ void Relay::Flush() {
   std::erase_if(peers_, [this](const auto& entry) {
     const auto& [node, peer] = entry;
     if (peer.facts.has_value() || network_->Connected(node)) return false;
-    if (peer.legacy != nullptr) peer.legacy->Stop();
     outbox_.RemovePeer(node);
     return true;
   });

@@ -69,7 +69,7 @@ class Relay {
     RelayAck delivered;
     // Delivers messages to the peer's client port while the peer runs an older version; otherwise
     // null.
-    std::shared_ptr<LegacyRelay> legacy;
+    std::unique_ptr<LegacyRelay> legacy;
   };
   struct Waiter {
     uint64_t lag_bytes;
@@ -79,7 +79,7 @@ class Relay {
   void OnConnected(NodeId node, uint16_t protocol);
   void OnSegment(NodeId node, const RelaySegment& segment);
   void OnAck(NodeId node, const RelayAck& ack);
-  std::shared_ptr<LegacyRelay> MakeLegacyRelay(NodeId node);
+  std::unique_ptr<LegacyRelay> MakeLegacyRelay(NodeId node);
   void ScheduleFlush();
   void Flush();
   void SendSegments(NodeId node, Peer& peer);

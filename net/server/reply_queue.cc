@@ -1,8 +1,10 @@
 #include "net/server/reply_queue.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
 namespace {
@@ -18,6 +20,8 @@ ReplyQueue::Ticket ReplyQueue::Reserve(RespVersion version, bool silent) {
 }
 
 void ReplyQueue::Fill(Ticket ticket, model::Reply reply) {
+  if (PLANTED_BUG(kRepliesInOrderOfCompletion))
+    ticket = first_ + (std::ranges::find(slots_, false, &Slot::ready) - slots_.begin());
   CHECK_GE(ticket, first_);
   CHECK_LT(ticket - first_, slots_.size());
   Slot& slot = slots_[ticket - first_];

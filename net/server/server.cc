@@ -1,23 +1,19 @@
 #include "net/server/server.h"
 
 #include <spdlog/logger.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <boost/asio/buffer.hpp>
 #include <utility>
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/planted_bug.h"
 #include "net/server/connection.h"
 #include "net/server/subscribers.h"
-#include "net/transport/listen.h"
 
 namespace paxosstore::net {
 
 namespace {
-
-using boost::system::error_code;
 
 constexpr Duration kTickEvery = Seconds(1);
 constexpr Duration kDrainTick = Milliseconds(10);
@@ -25,44 +21,47 @@ constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr int kAcceptedAtOnce = 256;
 constexpr Duration kWarnEvery = Seconds(60);
 
-std::vector<Connection*> ConnectionsOf(const ServerCore& core) {
-  std::vector<Connection*> all;
-  for (const auto& [id, client] : core.clients) all.push_back(static_cast<Connection*>(client));
+// The references keep each connection alive even if it is closed while its loop drops posted work.
+std::vector<Connection::Ptr> ConnectionsOf(const ServerCore& core) {
+  std::vector<Connection::Ptr> all;
+  for (const auto& [id, client] : core.clients) all.emplace_back(static_cast<Connection*>(client));
   return all;
 }
 
 void CloseConnections(ServerCore& core) {
-  for (Connection* connection : ConnectionsOf(core)) connection->CloseFlushed();
+  for (const auto& connection : ConnectionsOf(core)) connection->CloseFlushed();
 }
 
-// Moves a socket to `loop`, because a socket is polled by the loop that it was created for. Returns
-// a closed socket on failure.
-Socket MoveTo(AsioExecutor& loop, Socket socket) {
-  error_code error;
-  Socket moved(loop.context());
-  const auto protocol = socket.local_endpoint(error).protocol();
-  const int descriptor = socket.release(error);
-  if (!error && moved.assign(protocol, descriptor, error)) ::close(descriptor);
-  return moved;
+void StartConnection(ServerCore& core, uint64_t id, std::unique_ptr<Stream> stream) {
+  Connection::Ptr(new Connection(std::move(stream), &core, id))->Start();
+}
+
+// Moves an accepted connection from the calling loop to the loop of `core`, and starts it there.
+void HandOverConnection(ServerCore& core, uint64_t id, std::unique_ptr<Stream> stream) {
+  stream = core.executor->streams().Adopt(std::move(stream));
+  core.arriving.Lock()->emplace(id, std::move(stream));
+  core.executor->Post([&core, id] {
+    auto arrived = core.arriving.Lock()->extract(id);
+    StartConnection(core, id, std::move(arrived.mapped()));
+  });
 }
 
 }  // namespace
 
-Server::Server(const std::vector<AsioExecutor*>& loops, Clock* clock,
+Server::Server(System* system, const std::vector<EventLoop*>& loops,
                std::shared_ptr<spdlog::logger> log, ServerOptions options, NodeFacts node)
-    : shared_(loops.size()),
-      first_(shared_.cores.front()),
-      acceptor_(loops.front()->context()),
-      metrics_(loops.front(), &first_) {
-  shared_.users = std::make_unique<Users>(options.users);
+    : shared_(loops.size()), first_(shared_.cores.front()), metrics_(loops.front(), &first_) {
+  shared_.users = std::make_unique<Users>(system, options.users);
   shared_.clients_max = options.clients_max;
   shared_.idle_timeout = options.idle_timeout;
-  const Instant now = clock->Now();
+  const Instant now = system->clock().Now();
   for (size_t i = 0; i < loops.size(); ++i) {
     ServerCore& core = shared_.cores[i];
     core.options = options;
     core.node = node;
-    core.clock = clock;
+    core.system = system;
+    core.clock = &system->clock();
+    core.random = system->NewRandom();
     core.log = log;
     core.started = now;
     core.admission = std::make_unique<Admission>(loops[i], &core.options, &shared_.busy_loops);
@@ -74,7 +73,6 @@ Server::Server(const std::vector<AsioExecutor*>& loops, Clock* clock,
 }
 
 Server::~Server() {
-  *alive_ = false;
   first_.executor->Cancel(tick_);
   first_.executor->Cancel(retry_);
   for (ServerCore& core : shared_.cores) CloseConnections(core);
@@ -89,11 +87,11 @@ void Server::OnEachLoop(Tell work) {
 }
 
 absl::Status Server::Listen(const std::string& host, uint16_t port) {
-  absl::Status status = ListenOn(acceptor_, host, port);
-  if (!status.ok()) return status;
-  OnEachLoop(
-      [port = acceptor_.local_endpoint().port()](ServerCore& core) { core.node.port = port; });
-  return status;
+  auto listener = first_.executor->streams().Listen(host, port);
+  if (!listener.ok()) return listener.status();
+  listener_ = *std::move(listener);
+  OnEachLoop([bound = listener_->port()](ServerCore& core) { core.node.port = bound; });
+  return absl::OkStatus();
 }
 
 void Server::Start(const std::vector<Backend*>& backends, Incarnation incarnation) {
@@ -139,15 +137,14 @@ Duration Server::AcceptDelay() {
 }
 
 void Server::Accept() {
-  if (!acceptor_.is_open()) return;
+  if (listener_ == nullptr) return;
   if (const Duration delay = AcceptDelay(); delay > Duration()) {
     retry_ = first_.executor->After(delay, [this] { Accept(); });
     return;
   }
-  acceptor_.async_accept([this, alive = alive_](error_code error, Socket socket) {
-    if (!*alive || error == boost::asio::error::operation_aborted) return;
-    if (!error) {
-      OnAccept(std::move(socket));
+  listener_->Accept([this](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+    if (stream.ok()) {
+      OnAccept(*std::move(stream));
       AcceptWaiting();
       return Accept();
     }
@@ -155,7 +152,7 @@ void Server::Accept() {
     if (const Instant now = first_.clock->Now();
         accept_warned_ == Instant() || now - accept_warned_ > kWarnEvery) {
       accept_warned_ = now;
-      first_.log->warn("cannot accept clients: {}", error.message());
+      first_.log->warn("cannot accept clients: {}", std::string(stream.status().message()));
     }
     retry_ = first_.executor->After(kAcceptRetry, [this] { Accept(); });
   });
@@ -164,15 +161,14 @@ void Server::Accept() {
 // Accepts a batch of waiting connections. On a busy node each iteration of the event loop is long,
 // so with one accept per iteration new clients would wait for minutes.
 void Server::AcceptWaiting() {
-  error_code error;
-  acceptor_.non_blocking(true, error);
-  for (int i = 0; i < kAcceptedAtOnce && !error && AcceptDelay() == Duration(); ++i) {
-    Socket socket = acceptor_.accept(error);
-    if (!error) OnAccept(std::move(socket));
+  for (int i = 0; i < kAcceptedAtOnce && AcceptDelay() == Duration(); ++i) {
+    std::unique_ptr<Stream> stream = listener_->TryAccept();
+    if (stream == nullptr) return;
+    OnAccept(std::move(stream));
   }
 }
 
-void Server::OnAccept(Socket socket) {
+void Server::OnAccept(std::unique_ptr<Stream> stream) {
   size_t sockets = 0;
   ServerCore* least = &first_;
   for (ServerCore& core : shared_.cores) {
@@ -182,7 +178,7 @@ void Server::OnAccept(Socket socket) {
   // Unauthenticated connections must not lock other clients out. An eviction on another loop is
   // asynchronous, so the node may briefly exceed the limit.
   bool has_room = sockets < shared_.clients_max;
-  if (!has_room) {
+  if (!has_room && !PLANTED_BUG(kFloodLocksOut)) {
     const auto oldest = shared_.login_budget.Lock()->EvictOldest();
     has_room = Evict(oldest);
   }
@@ -194,19 +190,12 @@ void Server::OnAccept(Socket socket) {
       const auto displaced = shared_.login_budget.Lock()->Enter(holder, first_.clock->Now());
       Evict(displaced);
     }
-    const auto start = [least, id = next_client_id_++](Socket own) {
-      boost::intrusive_ptr<Connection>(new Connection(std::move(own), least, id))->Start();
-    };
-    if (least == &first_) return start(std::move(socket));
-    return least->executor->Post(
-        [start, moved = MoveTo(*least->executor, std::move(socket))]() mutable {
-          start(std::move(moved));
-        });
+    const uint64_t id = next_client_id_++;
+    if (least == &first_) return StartConnection(first_, id, std::move(stream));
+    return HandOverConnection(*least, id, std::move(stream));
   }
   ++first_.counters.connections_rejected;
-  error_code ignored;
-  socket.non_blocking(true, ignored);
-  socket.write_some(boost::asio::buffer("-ERR max number of clients reached\r\n", 36), ignored);
+  stream->TryWrite("-ERR max number of clients reached\r\n").IgnoreError();
 }
 
 bool Server::Evict(std::optional<LoginBudget::Holder> holder) {
@@ -230,7 +219,7 @@ bool Server::Evict(std::optional<LoginBudget::Holder> holder) {
 void Server::ScheduleTick() {
   tick_ = first_.executor->After(kTickEvery, [this] {
     OnEachLoop([](ServerCore& core) {
-      for (Connection* connection : ConnectionsOf(core)) connection->CheckIdle();
+      for (const auto& connection : ConnectionsOf(core)) connection->CheckIdle();
       CheckSubscribers(core);
     });
     ScheduleTick();
@@ -242,15 +231,14 @@ void Server::Drain(Work drained) {
   first_.executor->Cancel(tick_);
   OnEachLoop([now = first_.clock->Now()](ServerCore& core) { core.draining_since = now; });
   // Clients in the listen queue get a refusal instead of a reset.
-  if (first_.backend != nullptr) AcceptWaiting();
-  error_code ignored;
-  acceptor_.close(ignored);
+  if (first_.backend != nullptr && listener_ != nullptr) AcceptWaiting();
+  listener_.reset();
   CheckDrained(std::move(drained));
 }
 
 void Server::CheckDrained(Work drained) {
   OnEachLoop([](ServerCore& core) {
-    for (Connection* connection : ConnectionsOf(core)) connection->CheckDrained();
+    for (const auto& connection : ConnectionsOf(core)) connection->CheckDrained();
   });
   if (std::ranges::all_of(shared_.cores,
                           [](const ServerCore& core) { return core.sockets == 0; })) {

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "net/asio/asio_executor.h"
+#include "core/runtime/event_loop.h"
+#include "core/runtime/system.h"
 #include "net/server/core.h"
 #include "net/server/metrics.h"
-#include "net/transport/socket.h"
 
 namespace paxosstore::net {
 
@@ -21,7 +21,7 @@ class Server {
  public:
   // Creates a server that serves clients on the event loops `loops`. All pointers must outlive the
   // server. Use the server on the first loop, and create and destroy it while no other loop runs.
-  Server(const std::vector<AsioExecutor*>& loops, Clock* clock, std::shared_ptr<spdlog::logger> log,
+  Server(System* system, const std::vector<EventLoop*>& loops, std::shared_ptr<spdlog::logger> log,
          ServerOptions options, NodeFacts node);
   ~Server();
   Server(const Server&) = delete;
@@ -64,7 +64,7 @@ class Server {
   void Accept();
   void AcceptWaiting();
   Duration AcceptDelay();
-  void OnAccept(Socket socket);
+  void OnAccept(std::unique_ptr<Stream> stream);
   // Closes the connection that `holder` identifies, unless its client has logged in by then.
   // Returns false if `holder` is nullopt.
   bool Evict(std::optional<LoginBudget::Holder> holder);
@@ -74,12 +74,12 @@ class Server {
   SharedState shared_;
   ServerCore& first_;
   uint64_t next_client_id_ = 1;
-  Listener acceptor_;
+  // The client port; null before Listen and after Drain.
+  std::unique_ptr<Listener> listener_;
   MetricsServer metrics_;
   TimerId tick_;
   TimerId retry_;
   Instant accept_warned_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
 }  // namespace paxosstore::net

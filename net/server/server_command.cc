@@ -5,6 +5,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/ascii.h"
+#include "core/base/planted_bug.h"
 #include "core/model/errors.h"
 
 namespace paxosstore::net {
@@ -89,6 +90,7 @@ bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& arg
   const bool continues_run = command.name == "publish" && session.last_command_name == "publish" &&
                              argv.size() == 3 &&
                              argv[1].size() + argv[2].size() <= kShortPublishBytes;
+  if (PLANTED_BUG(kPublishOvertakesWrite) && command.name == "publish") return false;
   return command.barrier && !continues_run;
 }
 

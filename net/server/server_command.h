@@ -43,6 +43,9 @@ struct ServerCommand {
   // answered, and later commands start only after its reply. Commands on more than one object need
   // this.
   bool barrier = false;
+  // The arguments from the first to this one are keys. 0 means that the command has no key, and -1
+  // that all arguments are keys.
+  int last_key = 0;
 };
 
 // Looks up a command by name, ignoring case. Returns null if there is none.

@@ -200,7 +200,8 @@ constexpr ServerCommand kCommands[] = {
      "Some fields with their values, and the next cursor. Each call reads the whole hash.",
      HashScan,
      {},
-     true},
+     true,
+     1},
     {"info", -1, "loading stale", kServer, "1.0.0", "State and counters of this node.", Info},
     {"keys",
      2,
@@ -293,8 +294,16 @@ constexpr ServerCommand kCommands[] = {
      Wait,
      {},
      true},
-    {"watch", -2, kAlways, kTransactions, "2.2.0",
-     "EXEC will do nothing if these keys have changed until then.", Watch},
+    {"watch",
+     -2,
+     kAlways,
+     kTransactions,
+     "2.2.0",
+     "EXEC will do nothing if these keys have changed until then.",
+     Watch,
+     {},
+     false,
+     -1},
 };
 
 }  // namespace

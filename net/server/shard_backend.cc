@@ -99,8 +99,12 @@ struct CountJoin {
 
 }  // namespace
 
-ShardBackend::ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices)
-    : placement_(placement), home_(home), slices_(std::move(slices)) {
+ShardBackend::ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices,
+                           const ShardOptions& options)
+    : placement_(placement),
+      home_(home),
+      slices_(std::move(slices)),
+      queue_max_(std::min(options.queue_total_max, options.queue_per_object_max)) {
   CHECK_EQ(slices_.size(), placement_->shards());
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/cluster/placement.h"
+#include "core/replica/context/shard_options.h"
 #include "core/runtime/executor.h"
 #include "net/server/backend.h"
 #include "net/server/reach.h"
@@ -28,9 +29,10 @@ class ShardBackend : public Backend {
     const Reach* reach;
   };
   // Creates the backend for the event loop `home`. `slices` gives access to each shard, indexed by
-  // shard id. Everything that the arguments point to must outlive the backend, and may be destroyed
-  // only when no loop runs.
-  ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices);
+  // shard id, and `options` are their settings. Everything that the pointers refer to must outlive
+  // the backend, and may be destroyed only when no loop runs.
+  ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices,
+               const ShardOptions& options);
 
   void Submit(Request request, ResultFn done) override;
   void Recover(std::optional<std::string> object, RecoverFn done) override;
@@ -43,6 +45,7 @@ class ShardBackend : public Backend {
   void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) override;
   void StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   uint32_t shards() const override { return static_cast<uint32_t>(slices_.size()); }
+  uint32_t queue_max() const override { return queue_max_; }
   bool QuorumReachable(std::string_view object) const override;
   bool QuorumReachable() const override;
 
@@ -55,6 +58,7 @@ class ShardBackend : public Backend {
   const Placement* placement_;
   Executor* home_;
   std::vector<Slice> slices_;
+  uint32_t queue_max_;
 };
 
 }  // namespace paxosstore::net

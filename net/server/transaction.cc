@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
@@ -22,7 +23,7 @@ constexpr std::string_view kAllowed[] = {"ping",    "echo",    "select",    "tim
                                          "command", "publish", "config",    "wait",
                                          "unwatch", "slowlog", "readwrite", "readonly"};
 
-std::variant<Transaction::Queued, Reply> Parse(std::vector<std::string> argv) {
+std::variant<Transaction::Queued, Reply> Parse(ServerCore& core, std::vector<std::string> argv) {
   if (const ServerCommand* command = FindServerCommand(argv[0])) {
     if (!ArityFits(command->arity, argv.size())) return model::WrongArityError(command->name);
     if (std::ranges::find(kAllowed, command->name) == std::end(kAllowed)) {
@@ -33,7 +34,7 @@ std::variant<Transaction::Queued, Reply> Parse(std::vector<std::string> argv) {
   const model::CommandSpec* const spec = model::FindCommand(argv[0]);
   const bool is_script = spec != nullptr && spec->group == model::CommandGroup::kScripting &&
                          ArityFits(*spec, argv.size());
-  auto parsed = ParseClientCommand(std::move(argv));
+  auto parsed = ParseClientCommand(core, std::move(argv));
   if (auto* reply = std::get_if<Reply>(&parsed)) {
     if (reply->kind == Reply::Kind::kError && !is_script) return std::move(*reply);
     return Transaction::Queued{std::nullopt, {}, std::move(*reply)};
@@ -43,16 +44,16 @@ std::variant<Transaction::Queued, Reply> Parse(std::vector<std::string> argv) {
 
 }  // namespace
 
-Reply Transaction::Queue(std::vector<std::string> argv) {
+Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
   for (const std::string& word : argv) bytes += word.size() + sizeof(word);
-  auto parsed = Parse(std::move(argv));
+  auto parsed = Parse(core, std::move(argv));
   if (const auto* queued = std::get_if<Queued>(&parsed))
     bytes += BytesOf(queued->reply) - sizeof(Reply);
   // The whole transaction applies to one object, so its size is bounded by that of an object.
   if (bytes > 2 * model::kObjectBytesMax) parsed = Reply::Error("ERR the transaction is too large");
   if (auto* error = std::get_if<Reply>(&parsed)) {
     broken = true;
-    commands.clear();
+    if (!PLANTED_BUG(kAbortedTransactionRuns)) commands.clear();
     return std::move(*error);
   }
   if (!broken) commands.push_back(std::get<Queued>(std::move(parsed)));

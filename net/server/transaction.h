@@ -15,6 +15,8 @@
 
 namespace paxosstore::net {
 
+struct ServerCore;
+
 struct Transaction {
   struct Queued {
     std::optional<model::Command> data;
@@ -37,8 +39,8 @@ struct Transaction {
   // Whether a WATCH has failed, so that a change of its keys may go undetected.
   bool watch_failed = false;
 
-  // Queues a command for EXEC. Returns QUEUED or an error.
-  model::Reply Queue(std::vector<std::string> argv);
+  // Queues a command for EXEC. Returns QUEUED or an error. `core` is that of the calling loop.
+  model::Reply Queue(ServerCore& core, std::vector<std::string> argv);
   // Returns the one object (a key, or the keys that share a {tag}) that all queued commands and
   // watched keys belong to, or nullopt if they span several objects.
   std::optional<std::string> CommonObject() const;

@@ -3,10 +3,12 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 namespace {
@@ -82,6 +84,10 @@ OptionalReply Discard(ServerCall& call) {
   call.client.session().request_id.reset();
   Transaction& transaction = call.client.session().transaction;
   if (!transaction.open) return Reply::Error("ERR DISCARD without MULTI");
+  if (PLANTED_BUG(kDiscardKeepsCommands)) {
+    transaction.open = false;
+    return Reply::Ok();
+  }
   transaction = {};
   return Reply::Ok();
 }
@@ -118,15 +124,17 @@ OptionalReply Watch(ServerCall& call) {
   // The deferred answer keeps the client alive, and with it the transaction.
   auto join = std::make_shared<WatchJoin>(
       WatchJoin{&transaction, call.client.Defer(), backend, keys.size(), std::nullopt});
+  std::vector<Request> requests;
   for (const std::string& key : keys) {
-    Request request;
+    Request& request = requests.emplace_back();
     request.object = ObjectOfKey(key);
     request.connection = call.client.session().id;  // later reads must not overtake this one
     request.commands.push_back(model::LookAt(key));
-    backend->Submit(std::move(request), [join, key = key](Result result) mutable {
-      join->Take(std::move(key), std::move(result));
-    });
   }
+  SubmitAll(*backend, std::move(requests),
+            [join, keys = std::move(keys)](size_t i, Result result) mutable {
+              join->Take(std::move(keys[i]), std::move(result));
+            });
   return std::nullopt;
 }
 
@@ -135,7 +143,7 @@ OptionalReply Exec(ServerCall& call) {
       std::exchange(call.client.session().request_id, std::nullopt).value_or(RequestId());
   if (!call.client.session().transaction.open) return Reply::Error("ERR EXEC without MULTI");
   Transaction transaction = std::exchange(call.client.session().transaction, {});
-  if (transaction.broken) {
+  if (transaction.broken && !PLANTED_BUG(kAbortedTransactionRuns)) {
     return Reply::Error("EXECABORT Transaction discarded because of previous errors.");
   }
   if (transaction.watch_failed)
@@ -154,7 +162,7 @@ OptionalReply Exec(ServerCall& call) {
   Backend* backend = call.core.backend;
   if (auto moved = MovedError(call.core.options, call.core.node, *object)) return moved;
   if (!backend->QuorumReachable(*object)) return ClusterDownError();
-  request.unchanged = transaction.watched;
+  if (!PLANTED_BUG(kExecForgetsWatch)) request.unchanged = transaction.watched;
   request.id = id;
   backend->Submit(
       std::move(request), [core = &call.core, client = &call.client, answer = call.client.Defer(),

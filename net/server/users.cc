@@ -1,8 +1,6 @@
 #include "net/server/users.h"
 
 #include <algorithm>
-#include <ctime>
-#include <random>
 #include <tuple>
 #include <utility>
 
@@ -13,15 +11,13 @@
 namespace paxosstore::net {
 namespace {
 
-// After a wrong password, the hashing thread sleeps for this multiple of the time it has worked.
+// After a wrong password, the hashing thread rests for this multiple of the time it has worked.
 constexpr int kRestPerWork = 3;
+constexpr size_t kFingerprintSaltBytes = 32;
 
-// The sleep is based on CPU time. On a busy machine, elapsed time would make the sleeps, and
-// therefore first logins, much too long.
-std::chrono::nanoseconds ProcessorTimeOfThread() {
-  timespec time{};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+Duration ProcessorTimeOf(const System& system) {
+  const ProcessUsage usage = system.usage();
+  return usage.user_time + usage.system_time;
 }
 
 // Compares two secrets in a time that depends only on their lengths.
@@ -33,25 +29,22 @@ bool SameSecret(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-Users::Users(const std::vector<User>& users) {
+Users::Users(System* system, const std::vector<User>& users) : system_(system) {
   std::string all;
   for (const User& user : users) hashes_[user.name] = user.hash;
   for (const auto& [name, hash] : hashes_) all += name + " " + hash + "\n";
   if (!needed()) return;
   node_password_ = model::Sha1Hex("node of " + all);
-  std::random_device random;
-  for (int i = 0; i < 8; ++i) secret_ += std::to_string(random()) + " ";
-  hasher_ = std::thread([this] { RunHasher(); });
+  secret_.resize(kFingerprintSaltBytes);
+  system_->FillSecurely(secret_);
+  hasher_ = system_->NewLoop();
+  hasher_thread_ = system_->StartThread([loop = hasher_.get()] { loop->Run(); });
 }
 
 Users::~Users() {
   *alive_ = false;
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  wake_.notify_one();
-  if (hasher_.joinable()) hasher_.join();
+  if (hasher_ != nullptr) hasher_->Stop();
+  hasher_thread_.reset();
 }
 
 std::string Users::Fingerprint(const Login& login) const {
@@ -81,9 +74,9 @@ void Users::Check(Executor* loop, Login login, Done done) {
   }
   const uint64_t client = login.client;
   CHECK(!pending_.contains(client));
-  pending_.emplace(client, Pending{std::move(login), std::move(fingerprint),
-                                   std::chrono::steady_clock::now(), loop, std::move(done)});
-  wake_.notify_one();
+  pending_.emplace(client, Pending{std::move(login), std::move(fingerprint), system_->clock().Now(),
+                                   loop, std::move(done)});
+  if (!std::exchange(checking_, true)) hasher_->Post([this] { CheckNext(); });
 }
 
 void Users::Demote(uint64_t client) {
@@ -118,7 +111,7 @@ void Users::Finish(Pending& pending, Verdict verdict) {
 
 // Completes the logins that have this fingerprint, and fails those that have waited too long.
 void Users::FinishAll(const std::string& fingerprint, Verdict verdict) {
-  const auto now = std::chrono::steady_clock::now();
+  const Instant now = system_->clock().Now();
   for (auto it = pending_.begin(); it != pending_.end();) {
     const bool same = it->second.fingerprint == fingerprint;
     const bool ends = same || now - it->second.since > kWaitMax;
@@ -127,22 +120,28 @@ void Users::FinishAll(const std::string& fingerprint, Verdict verdict) {
   }
 }
 
-void Users::RunHasher() {
+void Users::CheckNext() {
   std::unique_lock lock(mutex_);
-  for (;;) {
-    wake_.wait(lock, [this] { return stopping_ || !pending_.empty(); });
-    if (stopping_) return;
-    const Login login = NextPending().login;
-    lock.unlock();
-    const auto began = ProcessorTimeOfThread();
-    const bool right = IsRight(login);
-    const auto worked = ProcessorTimeOfThread() - began;
-    const std::string fingerprint = Fingerprint(login);
-    lock.lock();
-    if (right) right_[login.name] = fingerprint;
-    FinishAll(fingerprint, right ? Verdict::kRight : Verdict::kWrong);
-    if (!right) wake_.wait_for(lock, kRestPerWork * worked, [this] { return stopping_; });
-  }
+  checking_ = !pending_.empty();
+  if (!checking_) return;
+  const Login login = NextPending().login;
+  lock.unlock();
+  const Instant began = system_->clock().Now();
+  const Duration used_before = ProcessorTimeOf(*system_);
+  const bool right = IsRight(login);
+  // The elapsed time and the processor time of the whole process both bound the work from above. On
+  // a busy machine, the first alone would make the rests, and therefore first logins, much too
+  // long.
+  const Duration used = ProcessorTimeOf(*system_) - used_before;
+  const Duration worked = std::min(used, system_->clock().Now() - began);
+  const std::string fingerprint = Fingerprint(login);
+  lock.lock();
+  if (right) right_[login.name] = fingerprint;
+  FinishAll(fingerprint, right ? Verdict::kRight : Verdict::kWrong);
+  lock.unlock();
+  // A timer without a delay could start the next hash before the loop hands over these verdicts.
+  if (right) return hasher_->Post([this] { CheckNext(); });
+  hasher_->After(worked * kRestPerWork, [this] { CheckNext(); });
 }
 
 }  // namespace paxosstore::net

@@ -7,19 +7,17 @@
 #ifndef PAXOSSTORE_NET_SERVER_USERS_H_
 #define PAXOSSTORE_NET_SERVER_USERS_H_
 
-#include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
 #include "core/runtime/executor.h"
+#include "core/runtime/system.h"
 #include "net/server/options.h"
 
 namespace paxosstore::net {
@@ -39,10 +37,11 @@ class Users {
   // behind others for kWaitMax.
   enum class Verdict : uint8_t { kRight, kWrong, kNotChecked };
   using Done = absl::AnyInvocable<void(Verdict) &&>;
-  static constexpr std::chrono::seconds kWaitMax{5};
+  static constexpr Duration kWaitMax = Seconds(5);
 
-  // Sets up authentication for `users`. Destroy this object only while no other event loop runs.
-  explicit Users(const std::vector<User>& users);
+  // Sets up authentication for `users`. `system` must outlive this object. Destroy it only while
+  // no other event loop runs.
+  Users(System* system, const std::vector<User>& users);
   ~Users();
   Users(const Users&) = delete;
   Users& operator=(const Users&) = delete;
@@ -68,7 +67,7 @@ class Users {
   struct Pending {
     Login login;
     std::string fingerprint;
-    std::chrono::steady_clock::time_point since;
+    Instant since;
     Executor* loop;
     Done done;
     bool demoted = false;
@@ -76,13 +75,15 @@ class Users {
 
   std::string Fingerprint(const Login& login) const;
   bool IsRight(const Login& login) const;
-  void RunHasher();
+  // Checks one waiting login, and schedules the next check. Runs on `hasher_`.
+  void CheckNext();
   // Returns the waiting login to check next. This function and the next two require that `mutex_`
   // is held.
   const Pending& NextPending() const;
   void Finish(Pending& pending, Verdict verdict);
   void FinishAll(const std::string& fingerprint, Verdict verdict);
 
+  System* const system_;
   // The password hash of each user, by user name.
   std::map<std::string, std::string> hashes_;
   std::string node_password_;
@@ -90,17 +91,19 @@ class Users {
   // login.
   std::string secret_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
-  std::thread hasher_;
+  // The event loop that hashes passwords, and its thread. Both are null if there are no users.
+  std::unique_ptr<EventLoop> hasher_;
+  std::unique_ptr<Thread> hasher_thread_;
 
   // Guards all fields below.
   std::mutex mutex_;
-  std::condition_variable wake_;
   // A fast salted hash of each user's last correct password, which lets a repeated login skip
   // crypt(3).
   std::map<std::string, std::string> right_;
   // The logins that wait for their password check, by client id.
   std::map<uint64_t, Pending> pending_;
-  bool stopping_ = false;
+  // Whether CheckNext is running or scheduled.
+  bool checking_ = false;
 };
 
 }  // namespace paxosstore::net

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/planted_bug.h"
+
 namespace paxosstore::net {
 
 std::string Bootstrap::Meet(NodeId node, BootstrapId its) {
@@ -9,6 +11,7 @@ std::string Bootstrap::Meet(NodeId node, BootstrapId its) {
   if (!its.is_settled) return {};
   if (!id_.is_settled && MayTakeFrom(node)) Settle(its.number);
   if (!id_.is_settled || its.number == id_.number) return {};
+  if (PLANTED_BUG(kOtherBootstrapAdmitted)) return {};
   return "its data belongs to another cluster with the same name, bootstrapped at another time; "
          "move the data directories of the wrong cluster away";
 }

@@ -3,8 +3,8 @@
 #include <sodium.h>
 
 #include "absl/strings/escaping.h"
-#include "core/base/check.h"
 #include "core/base/codec.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
 namespace {
@@ -13,10 +13,9 @@ const unsigned char* Unsigned(const std::string& bytes) {
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
 
-std::string RandomBytes() {
-  CHECK(sodium_init() >= 0);
+std::string RandomBytes(System& system) {
   std::string bytes(32, '\0');
-  randombytes_buf(bytes.data(), bytes.size());
+  system.FillSecurely(bytes);
   return bytes;
 }
 
@@ -49,7 +48,9 @@ std::string Transcript(Role prover, const Greetings& greetings) {
 
 }  // namespace
 
-std::string ClusterSecret::Challenge() const { return keys.empty() ? "" : RandomBytes(); }
+std::string ClusterSecret::Challenge(System& system) const {
+  return keys.empty() ? "" : RandomBytes(system);
+}
 
 std::vector<std::string> ClusterSecret::Proofs(Role prover, const Greetings& greetings) const {
   std::vector<std::string> proofs;
@@ -63,6 +64,7 @@ std::string ClusterSecret::ProofFault(Role prover, const Greetings& greetings,
     for (const std::string& proof : proofs) {
       if (proof.size() != right.size()) continue;
       if (sodium_memcmp(proof.data(), right.data(), right.size()) == 0) return {};
+      if (PLANTED_BUG(kWrongSecretAdmitted)) return {};
     }
   }
   return "it has a different secret; give all nodes the same file cluster.secret";
@@ -75,6 +77,6 @@ std::string ClusterSecret::UnprovenFault(bool on_loopback) const {
          "--new-secret";
 }
 
-std::string NewKey() { return absl::BytesToHexString(RandomBytes()); }
+std::string NewKey(System& system) { return absl::BytesToHexString(RandomBytes(system)); }
 
 }  // namespace paxosstore::net

@@ -18,6 +18,7 @@
 #include <string>
 #include <vector>
 
+#include "core/runtime/system.h"
 #include "core/wire/codec.h"
 
 namespace paxosstore::net {
@@ -38,7 +39,7 @@ struct ClusterSecret {
   bool accepts_unproven = false;
 
   // Returns a new random challenge, or an empty string if there are no keys.
-  std::string Challenge() const;
+  std::string Challenge(System& system) const;
   // Returns one HMAC of `prover` and `greetings` for each key, which proves knowledge of that key
   // to the other end of the connection.
   std::vector<std::string> Proofs(Role prover, const Greetings& greetings) const;
@@ -52,7 +53,7 @@ struct ClusterSecret {
 };
 
 // Returns 256 random bits as hexadecimal digits.
-std::string NewKey();
+std::string NewKey(System& system);
 
 }  // namespace paxosstore::net
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
 
@@ -34,9 +35,9 @@ std::string Identity::Meet(const Hello& hello) const {
   return bootstrap == nullptr ? "" : bootstrap->Meet(hello.node, hello.bootstrap);
 }
 
-Hello Identity::ToChallenge() const {
+Hello Identity::ToChallenge(System& system) const {
   Hello hello = ToHello();
-  hello.challenge = secret.Challenge();
+  hello.challenge = secret.Challenge(system);
   return hello;
 }
 
@@ -67,7 +68,7 @@ std::string HelloFault(const Hello& hello, const Identity& me,
     return "it reads data formats only up to " + std::to_string(hello.reads_upto) +
            ", and the oldest supported format is " + std::to_string(kOldestPeerDataFormat);
   }
-  if (hello.cluster != me.cluster) {
+  if (hello.cluster != me.cluster && !PLANTED_BUG(kOtherClusterAdmitted)) {
     return "it belongs to another cluster (name, members, zones or number of shards differ)";
   }
   if (std::find(expected.begin(), expected.end(), hello.node) == expected.end()) {

@@ -34,7 +34,7 @@ struct Identity {
   Bootstrap* bootstrap = nullptr;
 
   Hello ToHello() const { return ToRefusal({}); }
-  Hello ToChallenge() const;
+  Hello ToChallenge(System& system) const;
   Hello ToProof(Role mine, const Greetings& greetings) const;
   Hello ToRefusal(std::string why) const;
   // Checks the bootstrap id in the hello of an authenticated node, which shows whether the node

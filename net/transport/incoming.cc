@@ -5,15 +5,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "net/transport/listen.h"
+#include "core/base/check.h"
+#include "core/base/planted_bug.h"
+#include "core/base/status_macros.h"
 #include "net/transport/whereabouts.h"
 
 namespace paxosstore::net {
 
 namespace {
-
-using boost::asio::ip::tcp;
-using boost::system::error_code;
 
 // The limit on unidentified connections, beyond one per peer. A higher number of them suggests
 // random probing.
@@ -28,25 +27,23 @@ std::string TwinsText(NodeId node, const std::string& where) {
 
 }  // namespace
 
-Incoming::Incoming(boost::asio::io_context* context, Executor* executor, TransportStats* stats,
-                   spdlog::logger* log)
-    : executor_(executor), stats_(stats), log_(log), acceptor_(*context) {}
+Incoming::Incoming(System* system, EventLoop* loop, TransportStats* stats, spdlog::logger* log)
+    : system_(system), loop_(loop), stats_(stats), log_(log) {}
 
 Incoming::~Incoming() {
-  *alive_ = false;
-  executor_->Cancel(retry_timer_);
-  executor_->Cancel(quiet_timer_);
+  loop_->Cancel(retry_timer_);
+  loop_->Cancel(quiet_timer_);
   for (Connection& connection : connections_) connection.link->Close();
 }
 
 absl::Status Incoming::Listen(const std::string& host, uint16_t port) {
-  absl::Status status = ListenOn(acceptor_, host, port);
-  if (status.ok()) port_ = acceptor_.local_endpoint().port();
-  return status;
+  ASSIGN_OR_RETURN(listener_, loop_->streams().Listen(host, port));
+  return absl::OkStatus();
 }
 
 void Incoming::Start(const Identity& me, std::vector<NodeId> peers, OnContent on_content,
                      OnHello on_hello) {
+  CHECK(listener_ != nullptr);
   me_ = me;
   peers_ = std::move(peers);
   on_content_ = std::move(on_content);
@@ -55,23 +52,22 @@ void Incoming::Start(const Identity& me, std::vector<NodeId> peers, OnContent on
 }
 
 void Incoming::Accept() {
-  acceptor_.async_accept([this, alive = alive_](error_code error, Socket socket) {
-    if (!*alive) return;
-    if (!error) {
-      OnAccept(std::move(socket));
+  listener_->Accept([this](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+    if (stream.ok()) {
+      OnAccept(*std::move(stream));
       return Accept();
     }
     // The process is most likely out of file descriptors, so retrying at once would spin.
     if (quiet_timer_ == TimerId()) {
       log_->warn("shard {}: cannot accept a peer's connection: {}", me_.shard.value(),
-                 error.message());
-      quiet_timer_ = executor_->After(kWarnEvery, [this] { quiet_timer_ = TimerId(); });
+                 std::string(stream.status().message()));
+      quiet_timer_ = loop_->After(kWarnEvery, [this] { quiet_timer_ = TimerId(); });
     }
-    retry_timer_ = executor_->After(kAcceptRetry, [this] { Accept(); });
+    retry_timer_ = loop_->After(kAcceptRetry, [this] { Accept(); });
   });
 }
 
-void Incoming::OnAccept(Socket socket) {
+void Incoming::OnAccept(std::unique_ptr<Stream> stream) {
   // The limit allows for all peers connecting at once after a restart.
   const ptrdiff_t strangers = std::ranges::count(connections_, NodeId(), &Connection::peer);
   if (strangers >= kStrangersMax + std::ssize(peers_)) {
@@ -82,7 +78,7 @@ void Incoming::OnAccept(Socket socket) {
     });
     Refuse(*stranger, "it did not identify itself", "timed out waiting for the hello message");
   }
-  auto link = std::make_shared<Link>(std::move(socket), executor_, stats_, this);
+  auto link = std::make_shared<Link>(std::move(stream), loop_, stats_, this);
   connections_.push_back({link, NodeId(), 0});
   link->Start();
 }
@@ -129,7 +125,7 @@ void Incoming::Shake(Connection& connection, const Hello& hello) {
   std::string fault = HelloFault(hello, me_, may_visit ? std::vector{hello.node} : peers_);
   const bool both_have_keys = !hello.challenge.empty() && !me_.secret.keys.empty();
   if (fault.empty() && !challenged.has_value() && both_have_keys) {
-    challenged = {hello, me_.ToChallenge()};
+    challenged = {hello, me_.ToChallenge(*system_)};
     return connection.link->SendHello(challenged->listener);
   }
   if (fault.empty()) {
@@ -172,7 +168,7 @@ std::string Incoming::ElsewhereFault(const Hello& hello) {
   const auto connected = std::ranges::find(connections_, hello.node, &Connection::peer);
   if (connected == connections_.end() || !AreApart(connected->place, hello.place)) return {};
   const Place& there = connected->place;
-  twins_.Note(hello.node, there, hello.place);
+  NoteTwin(hello.node, there, hello.place);
   return TwinsText(hello.node, ", at " + there.host + ":" + std::to_string(there.peer_port));
 }
 
@@ -182,7 +178,7 @@ void Incoming::Compare(const Sighting& sighting) {
   const auto connected = std::ranges::find(connections_, sighting.node, &Connection::peer);
   const Place seen{sighting.host, sighting.peer_port};
   if (connected != connections_.end() && AreApart(connected->place, seen))
-    twins_.Note(sighting.node, connected->place, seen);
+    NoteTwin(sighting.node, connected->place, seen);
 }
 
 // Two processes that run as the same node would displace each other forever. The connected process
@@ -193,11 +189,15 @@ std::string Incoming::TwinFault(const Hello& hello) {
   if (hello.process == 0 || twins_.IsNewest(hello.node, hello.process)) return {};
   if (std::string fault = ElsewhereFault(hello); !fault.empty()) return fault;
   if (Has(hello.node) && twins_.WasAdmitted(hello.node, hello.process)) {
-    twins_.Note(hello.node, hello.place, hello.place);
+    NoteTwin(hello.node, hello.place, hello.place);
     return TwinsText(hello.node, "");
   }
   twins_.Admit(hello.node, hello.process);
   return {};
+}
+
+void Incoming::NoteTwin(NodeId node, const Place& connected, const Place& other) {
+  if (!PLANTED_BUG(kTwinNotReported)) twins_.Note(node, connected, other);
 }
 
 void Incoming::Refuse(Connection& connection, const std::string& fault, const std::string& answer) {

@@ -12,11 +12,10 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "core/base/ids.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/system.h"
 #include "net/transport/fault_log.h"
 #include "net/transport/handshake.h"
 #include "net/transport/link.h"
-#include "net/transport/socket.h"
 #include "net/transport/twins.h"
 
 namespace spdlog {
@@ -30,17 +29,17 @@ class Incoming : public Link::Owner {
   using OnContent = absl::AnyInvocable<void(NodeId from, DecodedPacket& packet)>;
   using OnHello = absl::AnyInvocable<void(const Hello& hello)>;
 
-  Incoming(boost::asio::io_context* context, Executor* executor, TransportStats* stats,
-           spdlog::logger* log);
+  Incoming(System* system, EventLoop* loop, TransportStats* stats, spdlog::logger* log);
   ~Incoming() override;
 
   // Binds and listens. Connections wait until Start. Port 0 selects a free port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
-  uint16_t port() const { return port_; }
+  // Returns the port, or 0 before Listen has succeeded.
+  uint16_t port() const { return listener_ == nullptr ? 0 : listener_->port(); }
 
   // Starts to accept connections. `on_hello` is called when a node has identified itself, which
   // shows that it is alive. `on_content` gets the packets that it sends afterwards. Both run on the
-  // loop.
+  // loop. REQUIRES: Listen has succeeded.
   void Start(const Identity& me, std::vector<NodeId> peers, OnContent on_content, OnHello on_hello);
   // Sends heartbeats, and closes the connections that have been silent for `silent_ticks_max`
   // calls. Call this at every heartbeat interval.
@@ -69,21 +68,22 @@ class Incoming : public Link::Owner {
   };
 
   void Accept();
-  void OnAccept(Socket socket);
+  void OnAccept(std::unique_ptr<Stream> stream);
   void OnPacket(Link& link, DecodedPacket& packet) override;
   void OnClosed(Link& link, std::string_view reason) override;
   void Shake(Connection& connection, const Hello& hello);
   void Welcome(Connection& connection, Hello hello);
   std::string TwinFault(const Hello& hello);
+  void NoteTwin(NodeId node, const Place& connected, const Place& other);
   void Refuse(Connection& connection, const std::string& fault, const std::string& answer);
   Connection* Find(const Link& link);
   void Remove(const Link& link);
 
-  Executor* executor_;
+  System* system_;
+  EventLoop* loop_;
   TransportStats* stats_;
   spdlog::logger* log_;
-  Listener acceptor_;
-  uint16_t port_ = 0;
+  std::unique_ptr<Listener> listener_;
   Identity me_;
   std::vector<NodeId> peers_;
   OnContent on_content_;
@@ -93,8 +93,6 @@ class Incoming : public Link::Owner {
   FaultLog faults_;
   TimerId retry_timer_;
   TimerId quiet_timer_;  // suppresses repeated warnings about failed accepts
-  // Lets a completion handler detect that this object has been destroyed.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
 }  // namespace paxosstore::net

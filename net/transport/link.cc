@@ -1,76 +1,44 @@
 #include "net/transport/link.h"
 
-#include <netinet/tcp.h>
-#include <sys/socket.h>
-
 #include <algorithm>
-#include <boost/asio/buffer.hpp>
 #include <utility>
 
 namespace paxosstore::net {
 
 namespace {
 
-using boost::asio::ip::tcp;
-using boost::system::error_code;
-
 // A buffer that grew past this size in a burst is freed.
 constexpr size_t kOutKeptMax = size_t{1} << 20;
 constexpr uint64_t kHandshakeBytesMax = 16 << 10;
-constexpr int kUnsentMax = 256 << 10;
+constexpr size_t kUnsentMax = 256 << 10;
 // The most bytes written in one turn of the loop, give or take a frame. Without a limit, a fast
 // peer would accept a large value as quickly as it is written, and the loop would do nothing else.
 constexpr size_t kFlushedAtOnce = size_t{256} << 10;
 
-std::string RemoteOf(const Socket& socket) {
-  error_code error;
-  const tcp::endpoint remote = socket.remote_endpoint(error);
-  if (error) return "?";
-  return remote.address().to_string() + ":" + std::to_string(remote.port());
-}
-
 }  // namespace
 
-Link::Link(Socket socket, Executor* executor, TransportStats* stats, Owner* owner)
-    : socket_(std::move(socket)),
-      executor_(executor),
+Link::Link(std::unique_ptr<Stream> stream, Executor* executor, TransportStats* stats, Owner* owner)
+    : executor_(executor),
       stats_(stats),
       owner_(owner),
-      remote_(RemoteOf(socket_)) {
-  error_code ignored;
-  socket_.set_option(tcp::no_delay(true), ignored);
-  socket_.non_blocking(true, ignored);
+      remote_(ToString(stream->remote())),
+      stream_(std::move(stream)) {
   // Keep the kernel's send queue short: later messages cannot overtake data that waits there.
-  const int unsent_max = kUnsentMax;
-  setsockopt(socket_.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_max,
-             sizeof(unsent_max));
+  stream_->LimitUnsent(kUnsentMax);
 }
 
-bool Link::OnLoopback() const {
-  namespace ip = boost::asio::ip;
-  error_code error;
-  const ip::address address = socket_.remote_endpoint(error).address();
-  if (error) return false;
-  if (address.is_v4() || !address.to_v6().is_v4_mapped()) return address.is_loopback();
-  return ip::make_address_v4(ip::v4_mapped, address.to_v6()).is_loopback();
-}
+bool Link::OnLoopback() const { return !closed() && IsLoopbackAddress(stream_->remote().address); }
 
 void Link::Start() { Read(); }
 
-// Reads all available data into one buffer, so a read may bring many frames. Asio tries the system
-// call at once only if the previous read left bytes behind, so a wake-up costs one system call.
+// Reads all available data into one buffer, so a read may bring many frames.
 void Link::Read() {
-  const std::span<char> space = reader_.Space();
-  socket_.async_read_some(
-      boost::asio::buffer(space.data(), space.size()),
-      [self = shared_from_this()](error_code error, size_t bytes) {
-        if (self->closed_) return;
-        if (error) {
-          self->Fail(error == boost::asio::error::eof ? "closed by the peer" : error.message());
-          return;
-        }
-        self->OnRead(bytes);
-      });
+  stream_->Read(reader_.Space(), [this](absl::StatusOr<size_t> bytes) {
+    const auto self = shared_from_this();  // the owner may drop the link during this call
+    if (!bytes.ok()) return Fail(std::string(bytes.status().message()));
+    if (*bytes == 0) return Fail("closed by the peer");
+    OnRead(*bytes);
+  });
 }
 
 void Link::OnRead(size_t bytes) {
@@ -106,7 +74,7 @@ bool Link::DeliverFrames() {
     }
     stats_->messages_received += packet_.messages.size();
     owner_->OnPacket(*this, packet_);
-    if (closed_) return false;
+    if (closed()) return false;
   }
 }
 
@@ -142,7 +110,7 @@ void Link::SendRelay(const RelayMessage& message) {
 }
 
 void Link::ScheduleFlush() {
-  if (flush_scheduled_ || waiting_writable_ || closed_) return;
+  if (flush_scheduled_ || waiting_writable_ || closed()) return;
   flush_scheduled_ = true;
   executor_->Post([self = shared_from_this()] {
     self->flush_scheduled_ = false;
@@ -152,9 +120,9 @@ void Link::ScheduleFlush() {
 
 // Writes at once, without first polling whether the socket is writable: it nearly always is.
 void Link::Flush() {
-  if (closed_) return;  // `stats_` may be gone
+  if (closed()) return;  // `stats_` may be gone
   const uint64_t before = stats_->bytes_sent;
-  while (!closed_ && !waiting_writable_) {
+  while (!closed() && !waiting_writable_) {
     if (stats_->bytes_sent - before > kFlushedAtOnce) return ScheduleFlush();
     if (written_ == out_.size()) {
       if (writer_.bytes() == 0) return;
@@ -162,30 +130,28 @@ void Link::Flush() {
       writer_.Take(&out_);
       written_ = 0;
     }
-    error_code error;
-    const size_t n = socket_.write_some(
-        boost::asio::buffer(out_.data() + written_, out_.size() - written_), error);
-    if (error == boost::asio::error::would_block) return WaitWritable();
-    if (error) return Fail(error.message());
+    const absl::StatusOr<size_t> n = stream_->TryWrite(std::string_view(out_).substr(written_));
+    if (!n.ok()) return Fail(std::string(n.status().message()));
+    if (*n == 0) return WaitWritable();
     ++stats_->writes;
-    stats_->bytes_sent += n;
-    written_ += n;
+    stats_->bytes_sent += *n;
+    written_ += *n;
     sent_since_tick_ = true;
   }
 }
 
 void Link::WaitWritable() {
   waiting_writable_ = true;
-  socket_.async_wait(Socket::wait_write, [self = shared_from_this()](error_code error) {
-    self->waiting_writable_ = false;
-    if (self->closed_) return;
-    if (error) return self->Fail(error.message());
-    self->Flush();
+  stream_->WaitWritable([this](absl::Status status) {
+    const auto self = shared_from_this();  // the owner may drop the link during this call
+    waiting_writable_ = false;
+    if (!status.ok()) return Fail(std::string(status.message()));
+    Flush();
   });
 }
 
 void Link::Tick(int silent_ticks_max) {
-  if (closed_) return;
+  if (closed()) return;
   silent_ticks_ = heard_since_tick_ ? 0 : silent_ticks_ + 1;
   heard_since_tick_ = false;
   if (silent_ticks_ >= silent_ticks_max) return Fail("heartbeat timeout");
@@ -198,24 +164,16 @@ void Link::Tick(int silent_ticks_max) {
 
 void Link::Close() {
   owner_ = nullptr;
-  if (!closed_ && !waiting_writable_) Flush();
-  HardClose();
+  if (!closed() && !waiting_writable_) Flush();
+  stream_.reset();
 }
 
 // OnClosed may still queue a final hello, which is sent if the socket accepts it.
 void Link::Fail(std::string_view reason) {
   Owner* owner = std::exchange(owner_, nullptr);
-  if (owner == nullptr) return HardClose();
+  if (owner == nullptr) return stream_.reset();
   owner->OnClosed(*this, reason);
   Close();
-}
-
-void Link::HardClose() {
-  if (closed_) return;
-  closed_ = true;
-  error_code ignored;
-  socket_.shutdown(Socket::shutdown_both, ignored);
-  socket_.close(ignored);
 }
 
 }  // namespace paxosstore::net

@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "core/runtime/executor.h"
+#include "core/runtime/stream.h"
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
-#include "net/transport/socket.h"
 #include "net/transport/stats.h"
 
 namespace paxosstore::net {
@@ -35,9 +35,9 @@ class Link : public std::enable_shared_from_this<Link> {
     virtual void OnClosed(Link& link, std::string_view reason) = 0;
   };
 
-  // Wraps the connected `socket`, and reports its packets to `owner`. `owner`, `executor` and
+  // Wraps `stream`, and reports its packets to `owner`. `owner`, `executor` and
   // `stats` must outlive the link, unless the link is closed first.
-  Link(Socket socket, Executor* executor, TransportStats* stats, Owner* owner);
+  Link(std::unique_ptr<Stream> stream, Executor* executor, TransportStats* stats, Owner* owner);
 
   // Starts reading packets from the socket. Call this once.
   void Start();
@@ -55,7 +55,7 @@ class Link : public std::enable_shared_from_this<Link> {
 
   // Sends what the socket accepts at once, then closes without notifying the owner.
   void Close();
-  bool closed() const { return closed_; }
+  bool closed() const { return stream_ == nullptr; }
 
   // Call this at every heartbeat interval. Sends a heartbeat if nothing else was sent since the
   // last call. Closes the link if nothing was received during `silent_ticks_max` intervals.
@@ -76,9 +76,7 @@ class Link : public std::enable_shared_from_this<Link> {
   void Flush();
   void WaitWritable();
   void Fail(std::string_view reason);
-  void HardClose();
 
-  Socket socket_;
   Executor* executor_;
   TransportStats* stats_;
   // The receiver of this link's packets; null once it has closed the link.
@@ -99,11 +97,13 @@ class Link : public std::enable_shared_from_this<Link> {
   size_t written_ = 0;  // bytes of out_ that the socket has accepted
   bool flush_scheduled_ = false;
   bool waiting_writable_ = false;
-  bool closed_ = false;
 
   bool sent_since_tick_ = false;
   bool heard_since_tick_ = false;
   int silent_ticks_ = 0;
+
+  // The connection; null once the link is closed. It is destroyed before the buffer that it fills.
+  std::unique_ptr<Stream> stream_;
 };
 
 }  // namespace paxosstore::net

@@ -3,19 +3,12 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
-#include <boost/asio/connect.hpp>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/runtime/backoff.h"
 
 namespace paxosstore::net {
-
-namespace {
-
-using boost::asio::ip::tcp;
-using boost::system::error_code;
-
-}  // namespace
 
 Outgoing::Outgoing(Context context, const Identity& me, PeerAddress peer, OutgoingOptions options)
     : context_(context),
@@ -23,14 +16,13 @@ Outgoing::Outgoing(Context context, const Identity& me, PeerAddress peer, Outgoi
       node_(peer.node),
       places_(std::move(peer.host), peer.port),
       options_(options),
-      wait_(options.redial_min),
-      lookup_(context.executor, options.look_up) {}
+      wait_(options.redial_min) {}
 
 void Outgoing::Stop() {
-  context_.executor->Cancel(timer_);
+  context_.loop->Cancel(timer_);
   if (up()) context_.peers_up->fetch_sub(1, std::memory_order_relaxed);
   state_ = State::kStopped;
-  ++attempt_;
+  lookup_.reset();
   dialling_.reset();
   if (link_ != nullptr) std::exchange(link_, nullptr)->Close();
 }
@@ -45,48 +37,53 @@ void Outgoing::CountIn(std::atomic<uint32_t>* peers_up) {
 
 void Outgoing::Dial() {
   state_ = State::kDialling;
-  ++attempt_;
-  timer_ = context_.executor->After(options_.attempt_timeout,
-                                    [this] { GiveUp("timed out waiting for an answer"); });
-  error_code error;
-  const auto address = boost::asio::ip::make_address(places_.now().host, error);
-  if (error) {
-    LookUp();
+  timer_ = context_.loop->After(options_.attempt_timeout,
+                                [this] { GiveUp("timed out waiting for an answer"); });
+  if (IsNumericAddress(places_.now().host)) {
+    addresses_ = {Endpoint{places_.now().host, port()}};
   } else {
-    addresses_ = {tcp::endpoint(address, port())};
+    LookUp();
   }
-  if (!addresses_.empty()) Connect();
+  if (!addresses_.empty()) Connect(addresses_);
 }
 
 void Outgoing::LookUp() {
-  if (lookup_.running()) return;
-  lookup_.Start(places_.now().host, port(), [this](Endpoints found, const std::string& error) {
+  if (lookup_ != nullptr) return;
+  auto done = [this, peer_port = port()](const absl::StatusOr<std::vector<std::string>>& found) {
+    lookup_.reset();
     const bool waited_for = addresses_.empty();
-    if (!found.empty() && !std::ranges::is_permutation(found, addresses_))
-      addresses_ = std::move(found);
-    if (!waited_for || state_ == State::kStopped) return;
-    if (addresses_.empty()) return GiveUp("cannot resolve " + places_.now().host + ": " + error);
-    if (state_ == State::kDialling) return Connect();
+    if (found.ok()) {
+      std::vector<Endpoint> endpoints;
+      for (const std::string& address : *found) endpoints.push_back({address, peer_port});
+      if (!std::ranges::is_permutation(endpoints, addresses_)) addresses_ = std::move(endpoints);
+    }
+    if (!waited_for) return;
+    if (!found.ok()) {
+      return GiveUp("cannot resolve " + places_.now().host + ": " +
+                    std::string(found.status().message()));
+    }
+    if (state_ == State::kDialling) return Connect(addresses_);
     DialSoon();
-  });
+  };
+  lookup_ = context_.loop->streams().LookUp(places_.now().host, std::move(done));
 }
 
-void Outgoing::Connect() {
-  dialling_ = std::make_shared<Socket>(*context_.io);
-  boost::asio::async_connect(*dialling_, addresses_,
-                             [self = shared_from_this(), attempt = attempt_, socket = dialling_](
-                                 error_code error, const tcp::endpoint&) {
-                               if (self->attempt_ != attempt) return;
-                               if (error) return self->GiveUp(error.message());
-                               self->Greet(std::move(*socket));
-                             });
+void Outgoing::Connect(std::vector<Endpoint> untried) {
+  const Endpoint first = std::move(untried.front());
+  untried.erase(untried.begin());
+  dialling_ = context_.loop->streams().Connect(
+      first, [this, rest = std::move(untried)](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+        if (stream.ok()) return Greet(*std::move(stream));
+        if (rest.empty()) return GiveUp(std::string(stream.status().message()));
+        Connect(rest);
+      });
 }
 
-void Outgoing::Greet(Socket socket) {
+void Outgoing::Greet(std::unique_ptr<Stream> stream) {
   state_ = State::kGreeting;
   dialling_.reset();
-  link_ = std::make_shared<Link>(std::move(socket), context_.executor, context_.stats, this);
-  greetings_.dialler = me_.ToChallenge();
+  link_ = std::make_shared<Link>(std::move(stream), context_.loop, context_.stats, this);
+  greetings_.dialler = me_.ToChallenge(*context_.system);
   link_->SendHello(greetings_.dialler);
   link_->Start();
 }
@@ -116,7 +113,7 @@ void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
 
 void Outgoing::ComeUp() {
   const Hello& hello = greetings_.listener;
-  context_.executor->Cancel(timer_);
+  context_.loop->Cancel(timer_);
   state_ = State::kUp;
   link_->Trust();
   wait_ = options_.redial_min;
@@ -132,10 +129,9 @@ void Outgoing::ComeUp() {
 void Outgoing::OnClosed(Link&, std::string_view reason) { GiveUp(reason); }
 
 void Outgoing::GiveUp(std::string_view reason) {
-  context_.executor->Cancel(timer_);
+  context_.loop->Cancel(timer_);
   const bool was_up = up();
   state_ = State::kWaiting;
-  ++attempt_;
   if (was_up) context_.peers_up->fetch_sub(1, std::memory_order_relaxed);
   const bool is_new = reasons_logged_.emplace(reason).second;
   if (was_up || is_new) {
@@ -148,7 +144,8 @@ void Outgoing::GiveUp(std::string_view reason) {
   if (!was_up && places_.TryOther()) addresses_.clear();
   // An unresponsive address uses up the whole timeout of an attempt, so rotate the addresses.
   if (!was_up && !addresses_.empty()) std::ranges::rotate(addresses_, addresses_.begin() + 1);
-  timer_ = context_.executor->After(NextWait(), [this] { Dial(); });
+  if (!was_up || !PLANTED_BUG(kNoRedialAfterBreak))
+    timer_ = context_.loop->After(NextWait(), [this] { Dial(); });
   if (was_up && context_.broken) context_.broken(node_);
 }
 
@@ -176,7 +173,7 @@ void Outgoing::Nudge(const Sighting& sighting) {
 
 void Outgoing::DialSoon() {
   if (state_ != State::kWaiting) return;
-  context_.executor->Cancel(timer_);
+  context_.loop->Cancel(timer_);
   wait_ = options_.redial_min;
   Dial();
 }

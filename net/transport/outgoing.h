@@ -26,13 +26,12 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
-#include "core/runtime/executor.h"
 #include "core/runtime/random.h"
+#include "core/runtime/system.h"
 #include "net/transport/handshake.h"
 #include "net/transport/link.h"
-#include "net/transport/name_lookup.h"
-#include "net/transport/socket.h"
 #include "net/transport/whereabouts.h"
 
 namespace spdlog {
@@ -56,14 +55,13 @@ struct OutgoingOptions {
   // hello.
   Duration attempt_timeout = Seconds(2);
   size_t queue_bytes_max = size_t{64} << 20;
-  LookUpFn look_up = SystemLookUp;
 };
 
-class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Owner {
+class Outgoing : public Link::Owner {
  public:
   struct Context {
-    boost::asio::io_context* io;
-    Executor* executor;
+    System* system;
+    EventLoop* loop;
     Random* random;
     TransportStats* stats;
     spdlog::logger* log;
@@ -115,9 +113,10 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   uint16_t port() const { return static_cast<uint16_t>(places_.now().peer_port); }
   void Dial();
   void DialSoon();
-  void Connect();
+  // Tries the addresses in `untried` in order, until one accepts. REQUIRES: there is at least one.
+  void Connect(std::vector<Endpoint> untried);
   void LookUp();
-  void Greet(Socket socket);
+  void Greet(std::unique_ptr<Stream> stream);
   void OnPacket(Link& link, DecodedPacket& packet) override;
   void OnClosed(Link& link, std::string_view reason) override;
   void ComeUp();
@@ -131,19 +130,18 @@ class Outgoing : public std::enable_shared_from_this<Outgoing>, public Link::Own
   Whereabouts places_;
   OutgoingOptions options_;
   State state_ = State::kWaiting;
-  // The number of the current connection attempt. Completions of earlier attempts are ignored.
-  uint64_t attempt_ = 0;
   Duration wait_;
   // The reasons for failed attempts that were logged since the node was last up.
   std::set<std::string> reasons_logged_;
   // The first handshake message (hello) from each end of the current connection.
   Greetings greetings_;
   TimerId timer_;
-  NameLookup lookup_;
+  // The look-up of the peer's host name; null if none is running. It may outlast an attempt.
+  std::unique_ptr<Pending> lookup_;
   // The IP addresses to which the peer's host name last resolved.
-  Endpoints addresses_;
-  // The socket of the current attempt, shared with its completion handler.
-  std::shared_ptr<Socket> dialling_;
+  std::vector<Endpoint> addresses_;
+  // The Connect of the current attempt; null if none is outstanding.
+  std::unique_ptr<Pending> dialling_;
   std::shared_ptr<Link> link_;
 };
 

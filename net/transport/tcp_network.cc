@@ -15,7 +15,7 @@ namespace {
 // Sends the addresses of all connected peers to one random peer. A new machine dials only the nodes
 // that it knows, so the others have to learn its address from those. With one recipient at a time,
 // each node receives about one list per heartbeat, whatever the size of the cluster.
-void SendSightings(const std::vector<std::shared_ptr<Outgoing>>& peers, Random& random) {
+void SendSightings(const std::vector<std::unique_ptr<Outgoing>>& peers, Random& random) {
   std::vector<Outgoing*> up;
   std::vector<Sighting> sightings;
   for (const auto& peer : peers) {
@@ -28,17 +28,17 @@ void SendSightings(const std::vector<std::shared_ptr<Outgoing>>& peers, Random& 
 
 }  // namespace
 
-TcpNetwork::TcpNetwork(boost::asio::io_context* io, Executor* executor, Random* random,
+TcpNetwork::TcpNetwork(System* system, EventLoop* loop, Random* random,
                        std::shared_ptr<spdlog::logger> log, TcpNetworkOptions options)
-    : io_(io),
-      executor_(executor),
+    : system_(system),
+      loop_(loop),
       random_(random),
       log_(std::move(log)),
       options_(options),
-      incoming_(io, executor, &stats_, log_.get()) {}
+      incoming_(system, loop, &stats_, log_.get()) {}
 
 TcpNetwork::~TcpNetwork() {
-  executor_->Cancel(tick_);
+  loop_->Cancel(tick_);
   for (const auto& peer : outgoing_) peer->Stop();
 }
 
@@ -86,12 +86,12 @@ void TcpNetwork::Dial(const PeerAddress& peer) {
     if (on_.broken) on_.broken(node);
   };
   auto* const up = CounterOf(peer.node);
-  Outgoing::Context context{io_, executor_, random_, &stats_, log_.get(), up, moved_, broken};
+  Outgoing::Context context{system_, loop_, random_, &stats_, log_.get(), up, moved_, broken};
   context.twin_fault = [this](const Hello& hello) { return incoming_.ElsewhereFault(hello); };
   context.connected = [this](NodeId node, uint16_t protocol) {
     if (on_.relay.connected) on_.relay.connected(node, protocol);
   };
-  outgoing_.push_back(std::make_shared<Outgoing>(context, known_.me, peer, options_.outgoing));
+  outgoing_.push_back(std::make_unique<Outgoing>(context, known_.me, peer, options_.outgoing));
   outgoing_.back()->Start();
 }
 
@@ -157,7 +157,7 @@ void TcpNetwork::OnContent(NodeId from, DecodedPacket& packet) {
 }
 
 void TcpNetwork::ScheduleTick() {
-  tick_ = executor_->After(options_.heartbeat_every, [this] {
+  tick_ = loop_->After(options_.heartbeat_every, [this] {
     for (const auto& peer : outgoing_) peer->Tick(options_.silent_heartbeats_max);
     incoming_.Tick(options_.silent_heartbeats_max);
     std::erase_if(outgoing_, [this](const auto& peer) {

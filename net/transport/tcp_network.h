@@ -1,17 +1,16 @@
-// Network over TCP for one shard: the production implementation of core/runtime/network.h.
+// The Network (core/runtime/network.h) of one shard of a node, over TCP connections.
 //
 // Shard s of a node listens on the node's peer port + s. Each pair of nodes has two connections,
 // one for each direction; the sender connects. A message is dropped if there is no connection, if
 // the queue of the other node is full, or if the connection breaks. It is never delivered twice or
 // damaged: invalid bytes end only their connection.
 //
-// Everything happens on the executor's loop. Create and destroy the network there, or while the
+// Everything happens on one event loop. Create and destroy the network there, or while the
 // loop is not running. Only peers_up() may be called from any thread.
 #ifndef PAXOSSTORE_NET_TRANSPORT_TCP_NETWORK_H_
 #define PAXOSSTORE_NET_TRANSPORT_TCP_NETWORK_H_
 
 #include <atomic>
-#include <boost/asio/io_context.hpp>
 #include <functional>
 #include <map>
 #include <memory>
@@ -22,6 +21,7 @@
 #include "absl/status/status.h"
 #include "core/runtime/network.h"
 #include "core/runtime/random.h"
+#include "core/runtime/system.h"
 #include "net/transport/handshake.h"
 #include "net/transport/incoming.h"
 #include "net/transport/outgoing.h"
@@ -38,10 +38,9 @@ struct TcpNetworkOptions {
 
 class TcpNetwork : public Network {
  public:
-  // Creates a network whose sockets use `io`. `executor` must run its work on the thread that runs
-  // `io`. All pointers must outlive the network.
-  TcpNetwork(boost::asio::io_context* io, Executor* executor, Random* random,
-             std::shared_ptr<spdlog::logger> log, TcpNetworkOptions options);
+  // Creates a network that runs on `loop`. All pointers must outlive the network.
+  TcpNetwork(System* system, EventLoop* loop, Random* random, std::shared_ptr<spdlog::logger> log,
+             TcpNetworkOptions options);
   ~TcpNetwork() override;
 
   // Binds the port for other nodes; port 0 selects a free one. Call this first, so that a port that
@@ -102,8 +101,8 @@ class TcpNetwork : public Network {
   void OnContent(NodeId from, DecodedPacket& packet);
   void ScheduleTick();
 
-  boost::asio::io_context* io_;
-  Executor* executor_;
+  System* system_;
+  EventLoop* loop_;
   Random* random_;
   std::shared_ptr<spdlog::logger> log_;
   TcpNetworkOptions options_;
@@ -121,7 +120,7 @@ class TcpNetwork : public Network {
     std::vector<PeerAddress> peers;
   } known_;
   Incoming incoming_;
-  std::vector<std::shared_ptr<Outgoing>> outgoing_;
+  std::vector<std::unique_ptr<Outgoing>> outgoing_;
   TimerId tick_;
 };
 

@@ -98,6 +98,9 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
     text += absl::StrFormat("; %d nodes with damaged disks", report.damaged_nodes);
   }
   text += "\n";
+  CountedWords completed;
+  for (const auto& [name, count] : report.completed) completed.emplace_back(count, name);
+  text += NonZero("completed", completed);
   text += NonZero("buggify", BuggifyList(report.buggify));
   return text + OutcomeText(sim::ResultOf(report), report.seed, replay);
 }

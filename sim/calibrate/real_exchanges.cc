@@ -13,6 +13,7 @@
 #include "core/messages/message.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/system_random.h"
+#include "net/system/real_system.h"
 #include "net/transport/tcp_network.h"
 #include "sim/calibrate/link_trial.h"
 #include "sim/store/real/links.h"
@@ -89,7 +90,7 @@ class RealEnd {
   void At(Instant time, Work work) { loop_.After(time - clock_.now(), std::move(work)); }
 
   void Boot() {
-    network_ = std::make_unique<net::TcpNetwork>(&loop_.context(), &loop_, &random_, log_,
+    network_ = std::make_unique<net::TcpNetwork>(&net::RealSystem(), &loop_, &random_, log_,
                                                  net::TcpNetworkOptions());
     const net::PeerAddress& me = places_[end_].address;
     const absl::Status listens = network_->Listen(me.host, me.port);

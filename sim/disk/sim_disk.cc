@@ -67,6 +67,30 @@ void DiskModel::Crash() {
 
 void DiskModel::ProcessKilled() { mount_ = mount_.Next(); }
 
+void DiskModel::Install(const std::string& name, std::string_view bytes) {
+  const bool is_folder = name.ends_with('/');
+  if (!is_folder) directory_.Remove(name);
+  if (directory_.Find(name) == nullptr) {
+    const SimDirectory::FilePtr file = directory_.Create(name);
+    if (!bytes.empty()) file->Write(0, bytes);
+    file->Commit(file->next_operation(), [](uint64_t, std::string_view) {});
+  } else if (directory_.durable().contains(name)) {
+    return;
+  }
+  CommitFolderNow(FolderOf(name));
+}
+
+void DiskModel::Uninstall(const std::string& name) {
+  if (name.ends_with('/')) CommitFolderNow(name);
+  directory_.Remove(name);
+  CommitFolderNow(FolderOf(name));
+}
+
+void DiskModel::CommitFolderNow(std::string_view folder) {
+  journal_.Commit(journal_.end());
+  directory_.CommitFolder(folder, directory_.next_operation());
+}
+
 void DiskModel::Count(const PageFates& fates) {
   counters_.pages_kept += fates.kept;
   counters_.pages_lost += fates.lost;
@@ -257,16 +281,25 @@ class SimDisk::OpenFile : public File {
 
   void Sync(Done done) override {
     if (!disk_->Check().ok()) return;
+    const PendingSyncs::Asked asked = Ask();
+    syncs_.Add(disk_->model_->SyncTime(), asked, std::move(done));
+  }
+
+  absl::Status SyncNow() {
+    RETURN_IF_ERROR(disk_->Check());
+    return syncs_.CompleteNow(Ask());
+  }
+
+ private:
+  PendingSyncs::Asked Ask() {
     DiskModel& model = *disk_->model_;
     if (model.on_sync_asked_) model.on_sync_asked_();
     PendingSyncs::Asked asked{file_->next_operation(), model.armed_.failed_syncs > 0};
     if (asked.fails) --model.armed_.failed_syncs;
     asked.number = model.BeginSync();
     asked.journal = model.journal_.EndOf(*file_);
-    syncs_.Add(model.SyncTime(), asked, std::move(done));
+    return asked;
   }
-
- private:
   uint64_t size() const { return file_->size(); }
   void Journal(Ext4Journal::Change change) { disk_->model_->Journal(change, file_); }
   // A full disk refuses only operations that grow the file.
@@ -364,11 +397,23 @@ void SimDisk::SyncFolder(std::string_view folder, Done done) {
   SyncNames(std::string(folder), std::move(done));
 }
 
+absl::Status SimDisk::SyncFolderNow(std::string_view folder) {
+  RETURN_IF_ERROR(Check());
+  if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
+  return directory_syncs_.CompleteNow(AskForNames(std::string(folder)));
+}
+
+absl::Status SimDisk::SyncNow(File& file) { return static_cast<OpenFile&>(file).SyncNow(); }
+
+PendingSyncs::Asked SimDisk::AskForNames(std::optional<std::string> folder) const {
+  return {.upto = model_->directory_.next_operation(),
+          .journal = model_->journal_.end(),
+          .folder = std::move(folder)};
+}
+
 void SimDisk::SyncNames(std::optional<std::string> folder, Done done) {
   if (!Check().ok()) return;
-  const PendingSyncs::Asked asked{.upto = model_->directory_.next_operation(),
-                                  .journal = model_->journal_.end(),
-                                  .folder = std::move(folder)};
+  const PendingSyncs::Asked asked = AskForNames(std::move(folder));
   directory_syncs_.Add(model_->SyncTime(), asked, std::move(done));
   if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
 }

@@ -179,6 +179,14 @@ class DiskModel {
   // cache stays, and unsynced writes stay unsynced.
   void ProcessKilled();
 
+  // These two functions change the files of MountWithFolders as an administrator does: at once,
+  // durably and without faults. They also make the other names in the same folder durable.
+  // Install creates or replaces a file, or creates a folder unless it exists.
+  void Install(const std::string& name, std::string_view bytes);
+  void Uninstall(const std::string& name);
+  // Erases the files whose folder a crash has lost, as MountWithFolders does.
+  void DropOrphans() { directory_.DropOrphans(); }
+
   // --- Faults ---
 
   void set_options(const DiskOptions& options) { options_ = options; }
@@ -330,6 +338,7 @@ class DiskModel {
   void EndSync(SyncNumber number, SyncEnd end);
   absl::Status CompleteFileSync(const SimDirectory::FilePtr& file,
                                 const PendingSyncs::Asked& asked);
+  void CommitFolderNow(std::string_view folder);
   void Commit(SimDiskFile* file, uint64_t upto);
   bool CommitAstray(const SimDirectory::FilePtr& file, uint64_t upto);
   std::optional<DiskPlace> DrawStrayPlace(uint64_t length);
@@ -398,16 +407,20 @@ class SimDisk : public Disk {
   // Makes the names in `folder` ("a/b/", or "" for the top) durable. With DiskProfile::kStrict,
   // those in other folders stay unsynced.
   void SyncFolder(std::string_view folder, Done done);
+  // Like SyncFolder and File::Sync, but the sync takes no time. `file` must be from this disk.
+  [[nodiscard]] absl::Status SyncFolderNow(std::string_view folder);
+  [[nodiscard]] absl::Status SyncNow(File& file);
   uint64_t FreeBytes() const override { return model_->armed_.full ? 0 : model_->free_bytes_; }
+  // Returns an error if the process that mounted this disk has ended, or if the disk has crashed or
+  // been replaced since.
+  absl::Status Check() const;
 
  private:
   friend class DiskModel;
   class OpenFile;
 
   explicit SimDisk(DiskModel* model);
-  // Returns an error if the process that mounted this disk has ended, or if the disk has crashed or
-  // been replaced since.
-  absl::Status Check() const;
+  PendingSyncs::Asked AskForNames(std::optional<std::string> folder) const;
   void SyncNames(std::optional<std::string> folder, Done done);
 
   DiskModel* const model_;

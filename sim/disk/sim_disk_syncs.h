@@ -42,6 +42,8 @@ class PendingSyncs {
   // Schedules a sync to complete at `at`, or after the previous sync if that is later. `done` then
   // receives its status.
   void Add(Instant at, const Asked& asked, Done done);
+  // Completes a sync at once, ahead of the pending ones, and returns its status.
+  absl::Status CompleteNow(const Asked& asked) { return complete_(asked); }
 
  private:
   struct Pending {

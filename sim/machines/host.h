@@ -92,8 +92,12 @@ class Host {
   const ActorId actor_;
   DiskModel disk_;
   SimRandom random_;
+  // Whether a power cut loses the disk's unsynced data also while no process runs.
+  bool loses_power_while_stopped_ = false;
 
  private:
+  friend class Simulation;  // Simulation::Crash reads loses_power_while_stopped_.
+
   void EndProcess();
 
   bool running_ = false;

@@ -26,7 +26,9 @@ NodeId Simulation::AddNode() {
 NodeId Simulation::AddClientMachine() {
   CHECK_MSG(machines_.size() < 255, "a simulation has at most 255 machines");
   machines_.push_back({SimClock(&queue_)});
-  return NodeId(static_cast<uint32_t>(machines_.size()));
+  const NodeId id(static_cast<uint32_t>(machines_.size()));
+  addresses_.Assign(id, DefaultAddress(id));
+  return id;
 }
 
 ShardId Simulation::Attach(NodeId node, Host* host) {
@@ -48,11 +50,12 @@ void Simulation::InThisLife(NodeId node, Duration delay, Work work) {
                   });
 }
 
-void Simulation::Exit(NodeId node, std::string_view why, bool refused) {
+void Simulation::Exit(NodeId node, std::string_view why, bool refused, bool supervised) {
   if (refused) ++refusals_;
   Notify(node, refused ? NodeChange::kRefusesToStart : NodeChange::kStops, why);
-  InThisLife(node, {}, [this, node, refused] {
+  InThisLife(node, {}, [this, node, refused, supervised] {
     KillProcess(node);
+    if (!supervised) return;
     const std::optional<Duration> pause = MachineOf(node).supervisor.OnStopped(now(), refused);
     if (!pause.has_value()) return;
     if (pause->ns == 0) return Start(node);
@@ -74,8 +77,14 @@ void Simulation::Isolate(NodeId node) {
 
 bool Simulation::RunOneBefore(Instant deadline) {
   if (!queue_.RunOneBefore(deadline)) return false;
+  CallWatchers();
   OnEventEnded();
   return true;
+}
+
+void Simulation::WatchEvents(const Host* host, absl::AnyInvocable<void()> callback) {
+  std::erase_if(watchers_, [host](const auto& watcher) { return watcher.first == host; });
+  if (callback != nullptr) watchers_.emplace_back(host, std::move(callback));
 }
 
 void Simulation::StartAll() {
@@ -83,6 +92,7 @@ void Simulation::StartAll() {
 }
 
 void Simulation::Start(NodeId node) {
+  if (std::exchange(MachineOf(node).replace_at_start, false)) KillProcess(node);
   if (running(node)) return;
   Notify(node, NodeChange::kStarts);
   Reach(node, milestones::kStarts);
@@ -91,7 +101,12 @@ void Simulation::Start(NodeId node) {
 }
 
 void Simulation::Crash(NodeId node) {
-  if (!running(node)) return;
+  if (!running(node)) {
+    for (Host* host : hosts(node)) {
+      if (host->loses_power_while_stopped_) host->disk().Crash();
+    }
+    return;
+  }
   Notify(node, NodeChange::kLosesPower);
   ++MachineOf(node).lives;
   for (Host* host : hosts(node)) host->Crash();
@@ -170,6 +185,7 @@ void Simulation::HealAll() {
 }
 
 bool Simulation::RunTo(Instant deadline) {
+  CallWatchers();  // The caller may have changed what a host waits for.
   while (!judge_.failed() && RunOneBefore(deadline)) {
   }
   if (judge_.failed()) return false;
@@ -179,6 +195,7 @@ bool Simulation::RunTo(Instant deadline) {
 
 bool Simulation::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
   const Instant deadline = now() + limit;
+  CallWatchers();
   while (!condition()) {
     if (judge_.failed() || !RunOneBefore(deadline)) return false;
   }

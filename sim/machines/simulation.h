@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -24,6 +25,7 @@
 #include "sim/machines/milestone.h"
 #include "sim/machines/node_observer.h"
 #include "sim/machines/supervisor.h"
+#include "sim/network/address_table.h"
 #include "sim/network/sim_network.h"
 
 namespace paxosstore::sim {
@@ -47,7 +49,10 @@ class Simulation {
   // down). ---
   void StartAll();
   void Start(NodeId node);
+  // Sets whether the next Start of the node first kills its process, which is only a placeholder.
+  void ReplaceAtStart(NodeId node, bool replace) { MachineOf(node).replace_at_start = replace; }
   // Cuts the power of the node's machine: its process ends, and its disks may lose unsynced data.
+  // If no process runs, this affects only hosts that ask for it, such as a Computer.
   void Crash(NodeId node);
   // Kills the node's process. The machine keeps its page cache, so no written data is lost.
   void KillProcess(NodeId node);
@@ -56,9 +61,9 @@ class Simulation {
   void Pause(NodeId node);
   virtual void Resume(NodeId node);
   // Reports that the node's process exits by itself for the reason `why`, during its start-up if
-  // `refused` is true. The process ends after the current event, and a Supervisor restarts it. A
-  // node may call this.
-  void Exit(NodeId node, std::string_view why, bool refused);
+  // `refused` is true. The process ends after the current event, and a Supervisor restarts it if
+  // `supervised` is true. A node may call this.
+  void Exit(NodeId node, std::string_view why, bool refused, bool supervised = true);
   bool running(NodeId node) const { return hosts(node).front()->running(); }
   bool paused(NodeId node) const { return hosts(node).front()->paused(); }
   // Returns true if all hosts of the node serve.
@@ -96,6 +101,9 @@ class Simulation {
   // events.
   using MilestoneHook = absl::AnyInvocable<void(NodeId, Milestone)>;
   void set_on_milestone(MilestoneHook hook) { on_milestone_ = std::move(hook); }
+  // Sets the callback that runs for `host` after each event, and when RunTo or RunUntil begins.
+  // It may only schedule events. Null removes it, which a host must do before its destruction.
+  void WatchEvents(const Host* host, absl::AnyInvocable<void()> callback);
   // Reports a change of the node's process to the trace, the observer and OnNodeChange.
   void Notify(NodeId node, NodeChange change, std::string_view why = {});
   // Sets the observer that is notified when a node starts, stops or pauses. Null removes it. The
@@ -132,6 +140,9 @@ class Simulation {
   Decisions& decisions() { return decisions_; }
   DeterminismHash& hash() { return hash_; }
   NetworkModel& network() { return network_; }
+  // Returns the addresses of the machines. A new machine has its DefaultAddress.
+  AddressTable& addresses() { return addresses_; }
+  const AddressTable& addresses() const { return addresses_; }
   Judge& judge() { return judge_; }
   // Returns the counters of all disks, and the number of starts of all hosts, of the cluster.
   DiskCounters disk_counters() const;
@@ -165,6 +176,7 @@ class Simulation {
     // it to detect that it is stale.
     uint64_t lives = 0;
     std::vector<Host*> hosts = {};
+    bool replace_at_start = false;
   };
   // Registers a new host of the machine, and returns its shard id.
   ShardId Attach(NodeId node, Host* host);
@@ -173,11 +185,16 @@ class Simulation {
   // Runs `work` after `delay`, unless the node's process has started or ended by then.
   void InThisLife(NodeId node, Duration delay, Work work);
   bool RunOneBefore(Instant deadline);
+  void CallWatchers() {
+    for (auto& [host, callback] : watchers_) callback();
+  }
 
   const LinkOptions normal_link_;
   const DiskOptions normal_disk_;
   std::deque<Machine> machines_;
   std::vector<NodeId> ids_;
+  AddressTable addresses_;
+  std::vector<std::pair<const Host*, absl::AnyInvocable<void()>>> watchers_;
   MilestoneHook on_milestone_;
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;

@@ -1,7 +1,10 @@
 #include "sim/process/blocking_streams.h"
 
+#include <algorithm>
+#include <string_view>
 #include <utility>
 
+#include "core/base/status_macros.h"
 #include "sim/process/guard.h"
 
 namespace paxsim {
@@ -26,8 +29,12 @@ T AwaitOrReset(Stream& stream, Duration timeout, Start start) {
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<Stream>> Connect(NodeId node, uint16_t port) {
-  return Caller().Await<absl::StatusOr<std::unique_ptr<Stream>>>(
-      [&](auto done) { Caller().streams().Connect(node, port, done); });
+  std::string address = Caller().simulation().addresses().AddressOf(node);
+  if (address.empty()) address = DefaultAddress(node);
+  std::unique_ptr<Pending> attempt;
+  return Caller().Await<absl::StatusOr<std::unique_ptr<Stream>>>([&](auto done) {
+    attempt = Caller().streams().Connect({address, port}, done);
+  });
 }
 
 absl::StatusOr<std::unique_ptr<Stream>> Accept(Listener& listener) {
@@ -36,13 +43,26 @@ absl::StatusOr<std::unique_ptr<Stream>> Accept(Listener& listener) {
 }
 
 absl::StatusOr<std::string> Read(Stream& stream, size_t max_bytes, Duration timeout) {
-  return AwaitOrReset<absl::StatusOr<std::string>>(
-      stream, timeout, [&](auto done) { stream.Read(max_bytes, done); });
+  constexpr size_t kBufferBytesMax = 64 << 10;
+  std::string buffer(std::min(max_bytes, kBufferBytesMax), '\0');
+  const auto bytes = AwaitOrReset<absl::StatusOr<size_t>>(
+      stream, timeout, [&](auto done) { stream.Read(buffer, done); });
+  if (!bytes.ok()) return bytes.status();
+  return buffer.substr(0, *bytes);
 }
 
 absl::Status Write(Stream& stream, std::string bytes, Duration timeout) {
-  return AwaitOrReset<absl::Status>(stream, timeout,
-                                    [&](auto done) { stream.Write(std::move(bytes), done); });
+  Process& caller = Caller();
+  const Instant begin = caller.clock().Now();
+  for (std::string_view rest = bytes; !rest.empty();) {
+    ASSIGN_OR_RETURN(const size_t written, stream.TryWrite(rest));
+    rest.remove_prefix(written);
+    if (written > 0) continue;
+    const Duration left = timeout == kForever ? kForever : timeout - (caller.clock().Now() - begin);
+    RETURN_IF_ERROR(
+        AwaitOrReset<absl::Status>(stream, left, [&](auto done) { stream.WaitWritable(done); }));
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace paxsim

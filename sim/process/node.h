@@ -47,7 +47,9 @@ class Envelope final : public DescribedPayload {
 
 class Node : public Process {
  public:
-  using Process::Process;
+  // When the process of a node ends, none of its code runs any more (Ending::kAbandon).
+  Node(Simulation* simulation, NodeId id, std::string name, std::function<void()> main)
+      : Process(simulation, id, std::move(name), std::move(main), {}, Ending::kAbandon) {}
   ~Node() override;
 
   // --- Datagrams. They may be lost, and unless Options::ordered_links is set, also duplicated and

@@ -2,10 +2,13 @@
 
 #include <cxxabi.h>
 
+#include <algorithm>
+#include <cstdlib>
 #include <list>
 #include <map>
 #include <vector>
 
+#include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
 #include "core/base/fiber.h"
 #include "sim/process/guard.h"
@@ -19,12 +22,19 @@ using paxosstore::FiberStackPtr;
 
 // The simulation whose event is running, or null. Only the thread that runs it sees it.
 constinit thread_local Simulation* running_simulation = nullptr;
+// The process with Ending::kUnwind whose fiber is running, or null.
+constinit thread_local Process* running_process = nullptr;
 // All processes by their simulation and actor. The map is never iterated.
 std::map<std::pair<const Simulation*, ActorId>, Process*> processes;
 std::vector<FiberStackPtr> spare_stacks;
 
-void RequireFiber(const Process& process) {
+// The exception that unwinds the fibers of a process that has ended.
+struct ProcessEnded {};
+
+void RequireFiber(const Process& process, Ending ending) {
   if (process.CanBlock()) return;
+  CHECK_MSG(ending == Ending::kAbandon,
+            "a blocking function of " + process.name() + " was called outside its fibers");
   Die("misuse",
       "a blocking function of " + process.name() + " was called outside a fiber of " +
           process.name() +
@@ -49,7 +59,13 @@ struct Process::Task {
   std::list<Task>::iterator position;  // in Life::tasks
   // The condition that the fiber waits for, while no event is scheduled to resume it.
   const absl::FunctionRef<bool()>* condition = nullptr;
-  TimerId resumption;  // the event that resumes the fiber: its timeout, or its wake-up
+  TimerId resumption;   // the event that resumes the fiber: its timeout, or its wake-up
+  bool active = false;  // whether a call of Resume is running the fiber
+  // The values that LeaveFiber restores.
+  Process* outer_process = nullptr;
+  paxosstore::CheckFailureHandler outer_handler = nullptr;
+  std::optional<std::string> failed_check;  // the message of a CHECK that Resume has to report
+  uint32_t skipped_waits = 0;               // the blocking calls that have returned at once
 };
 
 struct Process::Life {
@@ -59,10 +75,12 @@ struct Process::Life {
   // The work of the timers. The event queue would destroy it at a crash, which would run its
   // destructors.
   std::map<TimerId, absl::AnyInvocable<void()>> timers;
-  std::vector<std::pair<std::type_index, void*>> objects;
-  Streams* streams = nullptr;
+  std::vector<std::pair<std::type_index, std::shared_ptr<void>>> objects;
+  std::unique_ptr<ProcessStreams> streams;
+  paxosstore::sim::Life number;  // the life of the actor
+  bool watches_events = false;
   bool serves = false;
-  Life* previous = nullptr;  // links all lives, so that leak checkers do not report them
+  Life* previous = nullptr;  // links the abandoned lives, so that leak checkers do not report them
 };
 
 struct Process::Kernel {
@@ -70,21 +88,33 @@ struct Process::Kernel {
   std::map<uint32_t, Moments> moments = {};  // keyed by the number of the purpose
 };
 
-Process::Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main)
+Process::Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main,
+                 const StreamOptions& streams, Ending ending)
     : Host(simulation, id, std::move(name)),
       main_(std::move(main)),
-      kernel_(new Kernel{StreamStack(simulation, id)}) {
+      ending_(ending),
+      kernel_(new Kernel{StreamStack(simulation, id, streams)}) {
   processes[{simulation, actor_}] = this;
 }
 
 Process::~Process() {
+  if (ending_ == Ending::kUnwind) Discard();
   if (life_ != nullptr) Process::StopProcess();
   processes.erase({simulation_, actor_});
 }
 
+void Process::Discard() {
+  kernel_->streams.OnPowerCut();
+  disk_.set_sync_observer(nullptr);
+  if (running()) KillProcess();
+}
+
+StreamStack& Process::stream_stack() { return kernel_->streams; }
+
 void Process::EnterEvent(Simulation* simulation) { running_simulation = simulation; }
 
 Process* Process::Current() {
+  if (running_process != nullptr) return running_process;
   if (running_simulation == nullptr) return nullptr;
   const auto found = processes.find({running_simulation, running_simulation->queue().running()});
   return found == processes.end() ? nullptr : found->second;
@@ -94,24 +124,62 @@ bool Process::serves() const { return life_ != nullptr && life_->serves; }
 
 Streams& Process::streams() { return *life_->streams; }
 
+bool Process::ended() const {
+  return ending_ == Ending::kUnwind &&
+         (life_ == nullptr || simulation_->queue().life(actor_) != life_->number);
+}
+
 void Process::StartProcess() {
-  static Life* newest = nullptr;
   life_ = new Life;
-  life_->previous = std::exchange(newest, life_);
-  life_->streams = &kernel_->streams.Open(actor_);
+  life_->number = simulation_->queue().life(actor_);
+  static Life* newest = nullptr;
+  if (ending_ == Ending::kAbandon) life_->previous = std::exchange(newest, life_);
+  kernel_->streams.Open(actor_);
+  life_->streams = kernel_->streams.NewStreams(&executor());
+  if (main_ == nullptr) return;
   Spawn([this] {
     main_();
+    if (ended()) return;
     life_->serves = true;
     simulation_->Notify(node_, NodeChange::kServes);
   });
 }
 
 void Process::StopProcess() {
-  for (Task& task : std::exchange(life_, nullptr)->tasks) {
-    task.fiber->Abandon();
-    spare_stacks.push_back(task.fiber->TakeStack());
-  }
   kernel_->streams.OnProcessKilled();
+  if (ending_ == Ending::kAbandon) {
+    for (Task& task : std::exchange(life_, nullptr)->tasks) {
+      task.fiber->Abandon();
+      spare_stacks.push_back(task.fiber->TakeStack());
+    }
+    return;
+  }
+  CHECK_MSG(life_->current == nullptr, name() + " was ended from one of its own fibers");
+  simulation_->WatchEvents(this, nullptr);
+  life_->waiting.clear();
+  std::exchange(life_->timers, {}).clear();
+  life_->streams->Close();
+  // A fiber may use the stack of the older fiber that has started it.
+  while (!life_->tasks.empty()) Unwind(&life_->tasks.back());
+  while (!life_->objects.empty()) {
+    const std::shared_ptr<void> newest = std::move(life_->objects.back().second);
+    life_->objects.pop_back();
+  }
+  delete std::exchange(life_, nullptr);
+}
+
+void Process::Unwind(const void* fiber) {
+  if (life_ == nullptr) return;
+  const auto is_fiber = [fiber](const Task& task) { return &task == fiber; };
+  const auto task = std::ranges::find_if(life_->tasks, is_fiber);
+  if (task == life_->tasks.end() || task->active) return;
+  // An exception that reaches a noexcept function calls this handler, which gives up the fiber.
+  const std::terminate_handler outer = std::set_terminate([] {
+    if (running_process != nullptr && running_process->ended()) running_process->Yield();
+    std::abort();
+  });
+  Resume(&*task);
+  std::set_terminate(outer);
 }
 
 void Process::Crash() {
@@ -120,7 +188,7 @@ void Process::Crash() {
 }
 
 TimerId Process::After(Duration delay, absl::AnyInvocable<void()> work) {
-  if (life_ == nullptr) return {};
+  if (life_ == nullptr || ended()) return {};
   const auto id = std::make_shared<TimerId>();
   *id = executor().After(
       delay, [this, id] { RunOnFiber(std::move(life_->timers.extract(*id).mapped())); });
@@ -149,17 +217,83 @@ void Process::RunOnFiber(absl::AnyInvocable<void()> work) {
   }
   Task& task = life_->tasks.emplace_back();
   task.position = std::prev(life_->tasks.end());
-  task.fiber = std::make_unique<Fiber>(std::move(stack), std::move(work));
+  if (ending_ == Ending::kAbandon) {
+    task.fiber = std::make_unique<Fiber>(std::move(stack), std::move(work));
+  } else {
+    auto body = [this, &task, work = std::move(work)]() mutable {
+      EnterFiber(&task);
+      const absl::Cleanup leave = [&] { LeaveFiber(&task); };
+      std::exchange(work, nullptr)();  // The captures are destroyed on the fiber, and so may block.
+    };
+    task.fiber = std::make_unique<Fiber>(std::move(stack), std::move(body));
+  }
   Resume(&task);
 }
 
 void Process::Resume(Task* task) {
-  life_->current = task;
-  task->fiber->Resume();
-  life_->current = nullptr;
-  if (!task->fiber->done()) return;
-  spare_stacks.push_back(task->fiber->TakeStack());
-  life_->tasks.erase(task->position);
+  Task* const outer = std::exchange(life_->current, task);
+  task->active = true;
+  std::exception_ptr thrown;
+  task->exceptions.SwapWithThread();
+  try {
+    task->fiber->Resume();
+  } catch (...) {
+    thrown = std::current_exception();
+  }
+  task->exceptions.SwapWithThread();
+  task->active = false;
+  life_->current = outer;
+  if (ended()) {
+    thrown = nullptr;  // Nothing that a process does after its end is reported.
+    if (!task->fiber->done()) task->fiber->Abandon();
+  }
+  if (thrown != nullptr && ending_ == Ending::kAbandon) std::rethrow_exception(thrown);
+  if (task->fiber->done()) {
+    spare_stacks.push_back(task->fiber->TakeStack());
+    life_->tasks.erase(task->position);
+  } else if (task->failed_check.has_value()) {
+    paxosstore::internal_check::FailWith(*task->failed_check);
+  }
+  if (thrown != nullptr) std::rethrow_exception(thrown);
+}
+
+void Process::EnterFiber(Task* task) {
+  task->outer_process = std::exchange(running_process, this);
+  task->outer_handler = paxosstore::SetCheckFailureHandler(&Process::OnCheckFailure);
+  // The default handler aborts, and the stack of the fiber then shows the cause.
+  if (task->outer_handler == nullptr && !ended()) paxosstore::SetCheckFailureHandler(nullptr);
+}
+
+void Process::LeaveFiber(Task* task) {
+  running_process = task->outer_process;
+  paxosstore::SetCheckFailureHandler(task->outer_handler);
+}
+
+// An exception on the fiber might never arrive, because a destructor on its way may wait for
+// another fiber. So the fiber stops here until the process ends.
+void Process::OnCheckFailure(const std::string& message) {
+  Process& process = *running_process;
+  if (!process.ended()) {
+    process.life_->current->failed_check = message;
+    process.Yield();
+  }
+  throw ProcessEnded();
+}
+
+void Process::Yield() {
+  Task* const task = life_->current;
+  if (ending_ == Ending::kAbandon) return task->fiber->Pause();
+  LeaveFiber(task);
+  task->fiber->Pause();
+  EnterFiber(task);
+}
+
+void Process::Interrupt() {
+  if (!CanBlock()) return;
+  if (std::uncaught_exceptions() == 0) throw ProcessEnded();
+  // A destructor that waits in a loop would never end, so its fiber is given up.
+  constexpr uint32_t kSkippedWaitsMax = 10'000;
+  if (++life_->current->skipped_waits > kSkippedWaitsMax) Yield();
 }
 
 bool Process::CanBlock() const {
@@ -169,17 +303,36 @@ bool Process::CanBlock() const {
 const void* Process::fiber_id() const { return life_ == nullptr ? nullptr : life_->current; }
 
 void Process::Sleep(Duration length) {
-  RequireFiber(*this);
-  Task* const task = life_->current;
-  if (length != kForever)
-    task->resumption = executor().After(length, [this, task] { Resume(task); });
-  task->exceptions.SwapWithThread();
-  task->fiber->Pause();
-  task->exceptions.SwapWithThread();
+  if (!ended()) {
+    RequireFiber(*this, ending_);
+    Task* const task = life_->current;
+    if (length != kForever)
+      task->resumption = executor().After(length, [this, task] { Resume(task); });
+    Yield();
+  }
+  if (ended()) Interrupt();
+}
+
+void Process::Suspend() {
+  if (ended()) return;
+  RequireFiber(*this, ending_);
+  Yield();
+}
+
+void Process::Wake(const void* fiber, Duration delay) {
+  if (life_ == nullptr) return;
+  Task* const task = static_cast<Task*>(const_cast<void*>(fiber));
+  executor().After(delay, [this, task] { Resume(task); });
 }
 
 bool Process::WaitUntil(absl::FunctionRef<bool()> condition, Duration timeout) {
-  RequireFiber(*this);
+  if (ended()) {
+    Interrupt();
+    return false;
+  }
+  RequireFiber(*this, ending_);
+  if (ending_ == Ending::kUnwind && !std::exchange(life_->watches_events, true))
+    simulation_->WatchEvents(this, [this] { WakeFibers(); });
   Task* const task = life_->current;
   const Instant deadline = timeout == kForever ? Instant() : clock_->Now() + timeout;
   // Another fiber may make the condition false again between the wake-up and its event.
@@ -189,13 +342,14 @@ bool Process::WaitUntil(absl::FunctionRef<bool()> condition, Duration timeout) {
     task->resumption = {};
     life_->waiting.push_back(task);
     Sleep(timeout == kForever ? kForever : deadline - clock_->Now());
+    if (ended()) return false;
     if (std::exchange(task->condition, nullptr) != nullptr) std::erase(life_->waiting, task);
   }
   return true;
 }
 
 void Process::WakeFibers() {
-  if (life_ == nullptr) return;
+  if (life_ == nullptr || life_->waiting.empty()) return;
   std::erase_if(life_->waiting, [this](Task* task) {
     if (!(*task->condition)()) return false;
     task->condition = nullptr;
@@ -206,6 +360,7 @@ void Process::WakeFibers() {
 }
 
 void Process::Exit(const std::string& why) {
+  if (ended()) return Interrupt();
   if (life_ == nullptr) return;
   simulation_->Exit(node_, why, /*refused=*/!serves());
   simulation_->queue().Pause(actor_);  // No other event of the process may run before its end.
@@ -228,14 +383,14 @@ void Mutex::lock() {
   holder_ = process->fiber_id();
 }
 
-void Process::KeepAs(std::type_index type, void* object) {
-  life_->objects.emplace_back(type, object);
+void Process::KeepAs(std::type_index type, std::shared_ptr<void> object) {
+  life_->objects.emplace_back(type, std::move(object));
 }
 
 void* Process::FindAs(std::type_index type) const {
   if (life_ == nullptr) return nullptr;
   for (auto kept = life_->objects.rbegin(); kept != life_->objects.rend(); ++kept) {
-    if (kept->first == type) return kept->second;
+    if (kept->first == type) return kept->second.get();
   }
   return nullptr;
 }

@@ -1,38 +1,57 @@
 // A program on a simulated machine, whose code runs on fibers and so may block.
 //
 // A fiber is a simulated thread. It runs until it blocks, and takes no virtual time until then.
-// When the process ends, by a crash or otherwise, none of its code runs any more: not the rest of a
-// blocked function, and no destructor. Its memory is leaked, which is why each seed runs in its own
-// process.
-// The one exception: callbacks that wait in executor(), disk() or network() are destroyed, with
-// their captures.
+// When the process ends, by a crash or otherwise, it first loses its network, its disk and its
+// timers. Ending says what then becomes of its fibers. In both cases, callbacks that wait in
+// executor(), disk() or network() are destroyed, with their captures.
 #ifndef PAXOSSTORE_SIM_PROCESS_PROCESS_H_
 #define PAXOSSTORE_SIM_PROCESS_PROCESS_H_
 
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <typeindex>
 #include <utility>
 
 #include "absl/functional/any_invocable.h"
 #include "absl/functional/function_ref.h"
+#include "absl/status/status.h"
 #include "sim/machines/simulation.h"
 #include "sim/process/names.h"
+#include "sim/streams/stream_options.h"
+
+namespace paxosstore::sim {
+class StreamStack;
+}  // namespace paxosstore::sim
 
 namespace paxsim {
 
 // A timeout that never expires.
 inline constexpr Duration kForever{INT64_MAX};
 
+// What becomes of the fibers of a process that ends.
+enum class Ending : uint8_t {
+  // An exception unwinds each fiber, the newest first, and all memory is freed. Blocking calls in
+  // destructors return at once. A fiber that was blocked in a destructor or a noexcept function
+  // cannot be unwound, and is abandoned. A failed CHECK on a fiber is reported outside it, to the
+  // caller of RunTo. Such a process needs no calls of EnterEvent and WakeFibers.
+  kUnwind,
+  // None of the code runs any more: not the rest of a blocked function, and no destructor. The
+  // memory is leaked, so each seed needs its own process of the real machine.
+  kAbandon,
+};
+
 class Process : protected Host {
  public:
   // Creates the only host of the machine `id`. Each start of the machine calls `main` on a new
-  // fiber.
-  Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main);
+  // fiber, unless it is null.
+  Process(Simulation* simulation, NodeId id, std::string name, std::function<void()> main,
+          const StreamOptions& streams = {}, Ending ending = Ending::kUnwind);
   ~Process() override;
 
   // Returns the process whose code is running, or null if the simulator or an oracle is running.
@@ -42,11 +61,14 @@ class Process : protected Host {
   // Returns the name of the machine in traces, such as "n2" or "c1".
   const std::string& name() const { return simulation_->queue().NameOf(actor_); }
   Simulation& simulation() const { return *simulation_; }
+  using Host::actor;
   using Host::paused;
   using Host::running;
   using Host::starts;
   // Returns true if the process runs and its main function has returned.
   bool serves() const override;
+  // With Ending::kUnwind, returns true from the end of a process until the next start.
+  bool ended() const;
 
   // --- The interfaces of core/runtime, for code that is written against them. Their callbacks do
   // not run on fibers. REQUIRES: running(). ---
@@ -82,9 +104,22 @@ class Process : protected Host {
   T Await(Start start) {
     std::optional<T> result;
     start([&result](T value) { result.emplace(std::move(value)); });
-    WaitUntil([&result] { return result.has_value(); });
-    return *std::move(result);
+    if (WaitUntil([&result] { return result.has_value(); })) return *std::move(result);
+    // Only a destructor in a process that has ended gets here.
+    if constexpr (std::is_constructible_v<T, absl::Status>) {
+      return T(absl::CancelledError("the process has ended"));
+    } else {
+      std::terminate();
+    }
   }
+  // Blocks until Wake. Unlike Sleep(kForever), it returns when the process ends, so a destructor
+  // may call it.
+  void Suspend();
+  // Continues `fiber` (a fiber_id) after `delay`. REQUIRES: the fiber is in Suspend or
+  // Sleep(kForever), and has not been woken yet.
+  void Wake(const void* fiber, Duration delay = {});
+  // Unwinds `fiber` now, ahead of its turn, unless it is running or gone. REQUIRES: ended().
+  void Unwind(const void* fiber);
   // Returns true if the caller runs on a fiber of this process.
   bool CanBlock() const;
   // Ends the process for the reason `why`. It is restarted, with growing delays if this happens
@@ -107,8 +142,8 @@ class Process : protected Host {
   }
   template <typename T>
   T& Keep(std::unique_ptr<T> object) {
-    T* const kept = object.release();
-    KeepAs(typeid(T), kept);
+    T* const kept = object.get();
+    KeepAs(typeid(T), std::move(object));
     return *kept;
   }
   // Returns the T that the running process has made last, or null.
@@ -117,14 +152,14 @@ class Process : protected Host {
     return static_cast<T*>(FindAs(typeid(T)));
   }
 
-  // --- For the code that runs the simulation ---
+  // --- For the code that runs a simulation with Ending::kAbandon ---
 
   // EnterEvent declares that events of `simulation` run from now on, so that Current() can find
   // their process. LeaveEvent ends this.
   static void EnterEvent(Simulation* simulation);
   static void LeaveEvent() { EnterEvent(nullptr); }
   // These addresses identify the running life of the process, and its running fiber. They are null
-  // if there is none. No two lives have the same address.
+  // if there is none. No two abandoned lives have the same address.
   const void* life_id() const { return life_; }
   const void* fiber_id() const;
   // Schedules the fibers whose conditions have become true. Call this after each event.
@@ -134,6 +169,10 @@ class Process : protected Host {
   void StartProcess() override;
   void StopProcess() override;
   void Crash() override;
+  // Ends the process without telling the rest of the simulation. A subclass that overrides
+  // StopProcess calls this in its destructor. REQUIRES: Ending::kUnwind.
+  void Discard();
+  StreamStack& stream_stack();
   // Runs `work` on a new fiber at once, until it blocks. REQUIRES: called from an event of this
   // process.
   void RunOnFiber(absl::AnyInvocable<void()> work);
@@ -142,13 +181,22 @@ class Process : protected Host {
   struct Task;
   struct Life;
   struct Kernel;
-  void KeepAs(std::type_index type, void* object);
+  void KeepAs(std::type_index type, std::shared_ptr<void> object);
   void* FindAs(std::type_index type) const;
   void Resume(Task* task);
+  // Leaves the running fiber until it is resumed.
+  void Yield();
+  // Called on a fiber each time it begins and ceases to run.
+  void EnterFiber(Task* task);
+  void LeaveFiber(Task* task);
+  // Throws the exception that unwinds the running fiber, unless it is unwinding already.
+  void Interrupt();
+  static void OnCheckFailure(const std::string& message);
 
   const std::function<void()> main_;
+  const Ending ending_;
   const std::unique_ptr<Kernel> kernel_;  // the part of the machine that outlives its processes
-  Life* life_ = nullptr;                  // null while the process is down; never deleted
+  Life* life_ = nullptr;                  // null while the process is down
 };
 
 // A lock for the fibers of one process, for use with std::lock_guard. Fibers get it in the order in

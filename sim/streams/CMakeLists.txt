@@ -1,3 +1,3 @@
 paxosstore_library(sim_streams PLANTED
   SOURCES connection.cc process_streams.cc segment.cc socket_table.cc stream_stack.cc
-  LINK sim_machines absl::strings)
+  LINK core_streams sim_machines absl::strings)

@@ -5,27 +5,21 @@
 
 namespace paxosstore::sim {
 
-Connection::Connection(ConnectionContext* context, SocketId id, NodeId peer)
+Connection::Connection(ConnectionContext* context, SocketId id, Ends ends)
     : context_(context),
       id_(id),
-      peer_(peer),
+      ends_(std::move(ends)),
       timer_(context->queue, context->actor, context->options.retransmission) {}
 
-void Connection::Dial(uint16_t port) {
-  port_ = port;
-  Send(Segment::Kind::kSyn);
-  Flush();
-}
-
-void Connection::Answer(const Segment& syn) {
-  state_ = State::kSynReceived;
-  remote_ = syn.source;
-  Send(Segment::Kind::kSynAck);
+void Connection::Open(SocketId caller) {
+  remote_ = caller;
+  if (caller != SocketId()) state_ = State::kSynReceived;
+  Send(state_ == State::kSynSent ? Segment::Kind::kSyn : Segment::Kind::kSynAck);
   Flush();
 }
 
 bool Connection::Matches(NodeId from, const Segment& segment) const {
-  if (from != peer_ || !error_.ok()) return false;
+  if (from != ends_.peer || !error_.ok()) return false;
   if (state_ != State::kSynSent) return segment.source == remote_;
   return segment.kind == Segment::Kind::kSynAck || segment.kind == Segment::Kind::kReset;
 }
@@ -33,8 +27,8 @@ bool Connection::Matches(NodeId from, const Segment& segment) const {
 void Connection::Receive(const Segment& segment) {
   using enum Segment::Kind;
   if (segment.kind == kReset) {
-    return Fail(absl::UnavailableError(established() ? "connection reset by the peer"
-                                                     : "connection refused"));
+    return Fail(
+        absl::UnavailableError(established() ? "Connection reset by peer" : "Connection refused"));
   }
   if (!established()) {
     state_ = State::kEstablished;
@@ -66,17 +60,18 @@ void Connection::ReceiveAcknowledgement(const Segment& segment) {
   out_.window_end = std::max(out_.window_end, segment.window_end);
 }
 
-std::string Connection::Take(size_t bytes) {
-  std::string taken = in_.Take(bytes);
+void Connection::Take(std::span<char> buffer) {
+  in_.Take(buffer);
   // Small updates of the window are withheld, to avoid the silly window syndrome.
   const StreamOptions& options = context_->options;
   const size_t step = std::min(options.segment_bytes, (options.receive_buffer_bytes + 1) / 2);
   if (!in_.complete() && in_.WindowEnd(options.receive_buffer_bytes) >= advertised_ + step)
     Send(Segment::Kind::kAck);
-  return taken;
 }
 
-size_t Connection::Put(std::string_view bytes) {
+absl::StatusOr<size_t> Connection::Put(std::string_view bytes) {
+  if (!error_.ok()) return error_;
+  if (out_.shut_down) return absl::UnavailableError("Broken pipe");
   bytes = bytes.substr(0, writable());
   out_.unsent += bytes;
   Flush();
@@ -114,13 +109,17 @@ void Connection::Fail(absl::Status error) {
 size_t Connection::writable() const {
   const uint64_t sent =
       out_.unacknowledged.empty() ? 0 : out_.next - out_.unacknowledged.front().sequence;
-  return context_->options.send_buffer_bytes - out_.unsent.size() - sent;
+  const size_t room = context_->options.send_buffer_bytes - out_.unsent.size() - sent;
+  if (out_.unsent.size() >= out_.unsent_max) return 0;
+  // As in Linux, a write may exceed the limit of the unsent bytes by up to one segment.
+  return std::min(room,
+                  std::max(out_.unsent_max - out_.unsent.size(), context_->options.segment_bytes));
 }
 
-size_t Connection::buffered_bytes() const {
-  size_t bytes = out_.unsent.size() + in_.bytes();
-  for (const Segment& segment : out_.unacknowledged) bytes += segment.data.size();
-  return bytes;
+size_t Connection::unacknowledged_bytes() const {
+  const std::deque<Segment>& sent = out_.unacknowledged;
+  return (sent.empty() ? 0 : sent.back().end() - sent.front().sequence) + out_.unsent.size() +
+         (error_.ok() && out_.shut_down && !out_.fin_sent ? 1 : 0);
 }
 
 bool Connection::AwaitsPeer() const {
@@ -131,10 +130,11 @@ void Connection::Send(Segment::Kind kind, Segment segment) {
   segment.kind = kind;
   segment.source = id_;
   segment.destination = remote_;
-  segment.port = port_;
+  if (kind == Segment::Kind::kSyn)
+    segment.route = std::make_shared<Segment::Route>(Segment::Route{ends_.local, ends_.remote});
   segment.acknowledged = in_.next();
   segment.window_end = advertised_ = in_.WindowEnd(context_->options.receive_buffer_bytes);
-  context_->send(peer_, std::move(segment));
+  context_->send(ends_.peer, std::move(segment));
 }
 
 void Connection::Flush() {
@@ -159,7 +159,7 @@ void Connection::Flush() {
 
 void Connection::Retransmit() {
   if (timer_.unanswered() >= context_->options.timeout) {
-    Abort(absl::DeadlineExceededError("connection timed out"));
+    Abort(absl::DeadlineExceededError("Connection timed out"));
     return context_->on_timeout(id_);
   }
   if (!established()) {

@@ -2,13 +2,16 @@
 #ifndef PAXOSSTORE_SIM_STREAMS_CONNECTION_H_
 #define PAXOSSTORE_SIM_STREAMS_CONNECTION_H_
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <span>
 #include <string>
 #include <string_view>
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
+#include "absl/status/statusor.h"
 #include "sim/kernel/event_queue.h"
 #include "sim/streams/receive_buffer.h"
 #include "sim/streams/retransmission_timer.h"
@@ -29,27 +32,31 @@ struct ConnectionContext {
 
 class Connection {
  public:
-  // Creates the socket `id`, which then needs Dial or Answer. `context` must outlive it. Its
-  // destruction sends nothing.
-  Connection(ConnectionContext* context, SocketId id, NodeId peer);
-  Connection(const Connection&) = delete;
-  Connection& operator=(const Connection&) = delete;
+  struct Ends {
+    NodeId peer;  // the machine of the remote end; 0 if no machine has its address
+    Endpoint local, remote;
+  };
 
-  // Dial begins the handshake with a port of the peer. Answer continues one that the peer began.
-  void Dial(uint16_t port);
-  void Answer(const Segment& syn);
+  // Creates the socket `id`, which then needs Open. `context` must outlive it. Its
+  // destruction sends nothing.
+  Connection(ConnectionContext* context, SocketId id, Ends ends);
+
+  // Begins the handshake, or answers the SYN of the peer's socket `caller` if that is not 0.
+  void Open(SocketId caller = {});
   // Returns true if the segment from node `from` belongs to this connection, and this has not
   // failed.
   bool Matches(NodeId from, const Segment& segment) const;
   // REQUIRES: the segment matches, and is not a SYN.
   void Receive(const Segment& segment);
 
-  // Removes and returns the first `bytes` received bytes. REQUIRES: bytes <= received().readable().
-  std::string Take(size_t bytes);
+  // Fills `buffer` with the first unread bytes. REQUIRES: buffer.size() <= received().readable().
+  void Take(std::span<char> buffer);
   // Copies as many of `bytes` as fit into the send buffer, and returns their number.
-  // REQUIRES: established(), error() is OK, and ShutdownWrite has not been called.
-  size_t Put(std::string_view bytes);
+  // Fails with error(), or after ShutdownWrite. REQUIRES: established().
+  absl::StatusOr<size_t> Put(std::string_view bytes);
   void ShutdownWrite();
+  // Makes writable() 0 while at least `bytes` bytes have not been sent.
+  void LimitUnsent(size_t bytes) { out_.unsent_max = std::max<size_t>(bytes, 1); }
   // Releases the socket, as close(2) does, and removes the callback.
   void Close();
   // Fails the connection with `error`, unless it has already failed, discards its buffers, and
@@ -58,17 +65,17 @@ class Connection {
   // Sets the callback that runs when the state may have changed. It may only schedule events.
   void set_on_change(absl::AnyInvocable<void()> callback) { on_change_ = std::move(callback); }
 
-  NodeId peer() const { return peer_; }
+  const Ends& ends() const { return ends_; }
   bool established() const { return state_ == State::kEstablished; }
   const absl::Status& error() const { return error_; }
   // Returns what has arrived. If it is complete, it can be read despite error().
   const ReceiveBuffer& received() const { return in_; }
   size_t writable() const;
+  // Returns the number of written bytes that the peer has not acknowledged. FIN counts as one.
+  size_t unacknowledged_bytes() const;
   bool closed() const { return closed_; }
   // Returns true if the socket is closed and has nothing more to send.
   bool finished() const { return closed_ && (!error_.ok() || !AwaitsPeer()); }
-  // Returns the number of bytes in the buffers of both directions.
-  size_t buffered_bytes() const;
 
  private:
   enum class State : uint8_t { kSynSent, kSynReceived, kEstablished };
@@ -79,6 +86,7 @@ class Connection {
     uint64_t next = 0;  // the sequence number of the first unsent byte
     uint64_t window_end = 0;
     uint64_t recovery_end = 0;  // the value of `next` at the last retransmission timeout
+    size_t unsent_max = SIZE_MAX;
     bool shut_down = false;
     bool fin_sent = false;
   };
@@ -94,9 +102,8 @@ class Connection {
 
   ConnectionContext* const context_;
   const SocketId id_;
-  const NodeId peer_;
+  const Ends ends_;
   SocketId remote_;
-  uint16_t port_ = 0;  // the port that Dial connects to
   State state_ = State::kSynSent;
   bool closed_ = false;
   absl::Status error_;

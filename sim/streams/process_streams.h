@@ -1,15 +1,16 @@
-// The Streams of one simulated process. It turns the sockets of a SocketTable into asynchronous
-// operations.
+// The Streams of one event loop of a simulated process. It turns the sockets of a SocketTable into
+// asynchronous operations.
 //
-// An operation is carried out in an event of the process once its socket is ready. So while the
-// process is paused, received bytes stay in the kernel's buffer and the window closes.
+// An operation is carried out on the loop once its socket is ready. So while the process is paused,
+// received bytes stay in the kernel's buffer and the window closes.
 #ifndef PAXOSSTORE_SIM_STREAMS_PROCESS_STREAMS_H_
 #define PAXOSSTORE_SIM_STREAMS_PROCESS_STREAMS_H_
 
 #include <cstdint>
-#include <map>
 #include <memory>
+#include <string>
 
+#include "core/runtime/executor.h"
 #include "core/runtime/stream.h"
 #include "sim/kernel/decisions.h"
 #include "sim/machines/simulation.h"
@@ -17,37 +18,46 @@
 
 namespace paxosstore::sim {
 
+// In these choices, Occasion::stream is the actor id of the process.
 namespace purposes {
-// Decides where a Read ends. Occasion::stream is the actor id of the process.
-inline constexpr Purpose kStreamSplit("stream split");
+inline constexpr Purpose kStreamSplit("stream split");  // decides where a Read ends
+inline constexpr Purpose kLookUpTime("look-up time");
 }  // namespace purposes
 
-// The dependencies of a process's streams and listeners. The pointers must outlive them.
+// The state that all streams and listeners of one process share.
 struct StreamProcess {
   Simulation* simulation;
-  SocketTable* sockets;
-  Moments* splits;  // numbers the choices of purposes::kStreamSplit
+  SocketTable* sockets;  // null once the process has ended; the other pointers are invalid then
+  Moments* choices;      // numbers the random choices
   ActorId actor;
+  Life life;
 };
 
 class ProcessStreams : public Streams {
  public:
-  explicit ProcessStreams(const StreamProcess& process);
-  ~ProcessStreams() override;
+  // Creates streams whose completions run on `executor`, which must stay valid until Close or the
+  // end of the process. The streams, listeners and operations may outlive this object.
+  ProcessStreams(std::shared_ptr<const StreamProcess> process, Executor* executor);
+  ~ProcessStreams() override { Close(); }
 
-  absl::StatusOr<std::unique_ptr<Listener>> Listen(uint16_t port) override;
-  void Connect(NodeId node, uint16_t port, StreamDone done) override;
-  // Leaks the completions of outstanding Connect calls, since their destructors are code of the
-  // process. Call this when the process has died.
-  void Abandon();
+  absl::StatusOr<std::unique_ptr<Listener>> Listen(const std::string& host, uint16_t port) override;
+  std::unique_ptr<Pending> Connect(const Endpoint& to, StreamDone done) override;
+  std::unique_ptr<Pending> LookUp(const std::string& host, LookUpDone done) override;
+  std::unique_ptr<Stream> Adopt(std::unique_ptr<Stream> stream) override;
+
+  // Destroys all outstanding and later completions without running them. This also frees an object
+  // that only its own completion keeps alive.
+  void Close();
 
  private:
-  struct Attempt;
-  // Completes the Connect of a socket whose handshake has succeeded or failed.
-  void FinishConnect(SocketId id);
+  struct Loop;
+  class Waiter;
+  class SimStream;
+  class SimListener;
+  class Attempt;
+  class Query;
 
-  const StreamProcess process_;
-  std::map<SocketId, std::unique_ptr<Attempt>> attempts_;
+  const std::shared_ptr<Loop> loop_;
 };
 
 }  // namespace paxosstore::sim

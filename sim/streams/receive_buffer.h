@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <span>
 #include <string>
 
 #include "sim/streams/segment.h"
@@ -14,18 +15,13 @@ class ReceiveBuffer {
  public:
   // Adds a DATA or FIN segment, unless it is a duplicate. REQUIRES: segments never overlap partly.
   void Add(const Segment& segment) {
-    if (segment.sequence >= next_) early_.try_emplace(segment.sequence, segment);
-    while (const auto first = early_.extract(next_)) {
-      unread_ += first.mapped().data;
-      next_ = first.mapped().end();
-      complete_ = first.mapped().kind == Segment::Kind::kFin;
-    }
+    if (segment.sequence > next_) early_.try_emplace(segment.sequence, segment);
+    if (segment.sequence == next_) Append(segment);
+    while (const auto first = early_.extract(next_)) Append(first.mapped());
   }
-  // Removes and returns the first `bytes` unread bytes. REQUIRES: bytes <= readable().
-  std::string Take(size_t bytes) {
-    std::string taken = unread_.substr(0, bytes);
-    unread_.erase(0, bytes);
-    return taken;
+  // Moves the first unread bytes to `buffer`, and fills it. REQUIRES: buffer.size() <= readable().
+  void Take(std::span<char> buffer) {
+    unread_.erase(0, unread_.copy(buffer.data(), buffer.size()));
   }
 
   // Returns the first sequence number that has not arrived.
@@ -43,6 +39,12 @@ class ReceiveBuffer {
   }
 
  private:
+  void Append(const Segment& segment) {
+    unread_ += segment.data;
+    next_ = segment.end();
+    complete_ = segment.kind == Segment::Kind::kFin;
+  }
+
   std::string unread_;
   std::map<uint64_t, Segment> early_;  // the segments after a gap, by sequence number
   uint64_t next_ = 0;

@@ -9,7 +9,7 @@ std::string Segment::text() const {
   static constexpr const char* kNames[] = {"SYN", "SYN-ACK", "ACK", "PROBE", "DATA", "FIN", "RST"};
   constexpr size_t kShownBytes = 40;
   std::string line = absl::StrCat(kNames[static_cast<size_t>(kind)], " ", source.value(), ">");
-  if (kind == Kind::kSyn) return absl::StrCat(line, "port ", port);
+  if (kind == Kind::kSyn) return absl::StrCat(line, "port ", route->to.port);
   absl::StrAppend(&line, destination.value());
   if (kind == Kind::kReset) return line;
   absl::StrAppend(&line, " ack=", acknowledged, " window_end=", window_end);

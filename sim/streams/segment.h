@@ -3,9 +3,11 @@
 #define PAXOSSTORE_SIM_STREAMS_SEGMENT_H_
 
 #include <cstdint>
+#include <memory>
 #include <string>
 
 #include "core/base/ids.h"
+#include "core/runtime/stream.h"
 #include "sim/network/described_payload.h"
 
 namespace paxosstore::sim {
@@ -32,10 +34,15 @@ struct Segment : DescribedPayload {
   // Returns the sequence number that follows this segment.
   uint64_t end() const { return sequence + data.size() + (kind == Kind::kFin ? 1 : 0); }
 
+  // The two ends of the connection that a SYN opens.
+  struct Route {
+    Endpoint from, to;
+  };
+
   Kind kind = Kind::kAck;
   SocketId source;
-  SocketId destination;       // 0 in a SYN
-  uint16_t port = 0;          // the port to which a SYN connects
+  SocketId destination;                // 0 in a SYN
+  std::shared_ptr<const Route> route;  // set only in a SYN
   uint64_t sequence = 0;      // the sequence number of the first byte of `data`, or of the FIN
   uint64_t acknowledged = 0;  // the sender has received all lower sequence numbers
   uint64_t window_end = 0;    // the sender has room for all bytes with lower sequence numbers

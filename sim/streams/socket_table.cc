@@ -8,6 +8,16 @@
 #include "core/base/check.h"
 
 namespace paxosstore::sim {
+namespace {
+
+bool IsWildcard(const std::string& address) { return address == "0.0.0.0" || address == "::"; }
+
+// Returns true if a socket that listens at `bound` gets the connections to `to`.
+bool Covers(const Endpoint& bound, const Endpoint& to) {
+  return bound.port == to.port && (IsWildcard(bound.address) || bound.address == to.address);
+}
+
+}  // namespace
 
 SocketTable::SocketTable(Simulation* simulation, NodeId node, const StreamOptions& options)
     : simulation_(simulation),
@@ -29,14 +39,32 @@ SocketTable::SocketTable(Simulation* simulation, NodeId node, const StreamOption
 
 SocketTable::~SocketTable() { context_.queue->Kill(context_.actor); }
 
-absl::StatusOr<SocketId> SocketTable::Listen(uint16_t port, absl::AnyInvocable<void()> on_ready) {
-  if (port == 0) return absl::InvalidArgumentError("cannot listen on port 0");
+std::vector<std::string> SocketTable::Resolve(const std::string& host) const {
+  if (IsNumericAddress(host)) return {host};
+  return simulation_->addresses().Resolve(host);
+}
+
+uint16_t SocketTable::FreePort() {
+  constexpr uint32_t kFirstPort = 32768, kPorts = 28232;
+  for (;;) {
+    const auto port = static_cast<uint16_t>(kFirstPort + ports_taken_++ % kPorts);
+    const auto has_port = [port](const auto& entry) { return entry.second.at.port == port; };
+    if (std::ranges::none_of(listeners_, has_port)) return port;
+  }
+}
+
+absl::StatusOr<SocketId> SocketTable::Listen(Endpoint* at, absl::AnyInvocable<void()> on_ready) {
+  if (!IsWildcard(at->address) && !IsLoopbackAddress(at->address) &&
+      simulation_->addresses().MachineAt(at->address) != node_) {
+    return absl::UnavailableError("Cannot assign requested address");
+  }
+  if (at->port == 0) at->port = FreePort();
   for (const auto& [id, listener] : listeners_) {
-    if (listener.port != port) continue;
-    return absl::AlreadyExistsError(absl::StrCat("port ", port, " is in use"));
+    if (Covers(listener.at, *at) || Covers(*at, listener.at))
+      return absl::AlreadyExistsError("Address already in use");
   }
   last_id_ = last_id_.Next();
-  listeners_.emplace(last_id_, ListeningSocket{port, std::move(on_ready)});
+  listeners_.emplace(last_id_, ListeningSocket{*at, std::move(on_ready)});
   return last_id_;
 }
 
@@ -52,18 +80,27 @@ std::optional<SocketId> SocketTable::Accept(SocketId listener) {
   return std::nullopt;
 }
 
-Connection& SocketTable::Add(NodeId peer) {
+Connection& SocketTable::Add(Connection::Ends ends) {
   last_id_ = last_id_.Next();
-  return connections_.try_emplace(last_id_, &context_, last_id_, peer).first->second;
+  return connections_.try_emplace(last_id_, &context_, last_id_, std::move(ends)).first->second;
 }
 
-SocketId SocketTable::Connect(NodeId peer, uint16_t port) {
-  constexpr uint32_t kMachinesMax = 255;
-  Connection& connection = Add(peer);
-  if (peer.value() == 0 || peer.value() > kMachinesMax) {
-    connection.Abort(absl::InvalidArgumentError(absl::StrCat("invalid node id ", peer.value())));
+SocketId SocketTable::Connect(const Endpoint& to) {
+  const AddressTable& addresses = simulation_->addresses();
+  Connection::Ends ends{node_, {"127.0.0.1", FreePort()}, to};
+  if (IsWildcard(to.address)) {
+    ends.remote.address = ends.local.address;
+  } else if (!IsLoopbackAddress(to.address)) {
+    ends.peer = addresses.MachineAt(to.address).value_or(NodeId());
+    ends.local.address = addresses.AddressOf(node_);
+  }
+  Connection& connection = Add(std::move(ends));
+  if (!IsNumericAddress(to.address)) {
+    connection.Abort(absl::InvalidArgumentError("'" + to.address + "' is not a numeric address"));
+  } else if (connection.ends().local.address.empty()) {
+    connection.Abort(absl::UnavailableError("Network is unreachable"));
   } else {
-    connection.Dial(port);
+    connection.Open();
   }
   return last_id_;
 }
@@ -104,7 +141,8 @@ void SocketTable::PowerOn() {
 
 size_t SocketTable::buffered_bytes() const {
   size_t bytes = 0;
-  for (const auto& [id, connection] : connections_) bytes += connection.buffered_bytes();
+  for (const auto& [id, connection] : connections_)
+    bytes += connection.received().bytes() + connection.unacknowledged_bytes();
   return bytes;
 }
 
@@ -116,6 +154,7 @@ void SocketTable::At(Instant time, Work work) {
 }
 
 void SocketTable::Send(NodeId to, Segment segment) {
+  if (to == NodeId()) return;
   auto frame = std::make_shared<const Segment>(std::move(segment));
   const Instant now = simulation_->now();
   if (to == node_) {
@@ -144,9 +183,9 @@ void SocketTable::ReceiveSyn(NodeId from, const Segment& syn) {
     if (connection.Matches(from, syn)) return;  // The connection repeats a lost SYN-ACK by itself.
   }
   for (auto& [id, listener] : listeners_) {
-    if (listener.port != syn.port) continue;
+    if (!Covers(listener.at, syn.route->to)) continue;
     if (listener.backlog.size() >= options().backlog) return;
-    Add(from).Answer(syn);
+    Add({from, syn.route->to, syn.route->from}).Open(syn.source);
     return listener.backlog.push_back(last_id_);
   }
   Refuse(from, syn);
@@ -165,8 +204,8 @@ void SocketTable::Break(NodeId peer) {
   breaks_end_ = simulation_->network().ConnectedFrom(node_);
   for (auto next = connections_.begin(); next != connections_.end();) {
     auto& [id, connection] = *next++;
-    if (connection.peer() != peer || !connection.error().ok()) continue;
-    connection.Abort(absl::UnavailableError("connection reset by the network"));
+    if (connection.ends().peer != peer || !connection.error().ok()) continue;
+    connection.Abort(absl::UnavailableError("Connection reset by peer"));
     Settle(id);
   }
 }

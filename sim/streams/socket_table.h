@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -24,13 +25,16 @@ class SocketTable {
   SocketTable(const SocketTable&) = delete;
   SocketTable& operator=(const SocketTable&) = delete;
 
-  // Creates a listening socket; the errors are those of Streams::Listen. `on_ready` runs when a
-  // connection can be accepted, and may only schedule events.
-  absl::StatusOr<SocketId> Listen(uint16_t port, absl::AnyInvocable<void()> on_ready);
+  // Returns the numeric addresses of `host`, which is a name or an address; none if it is unknown.
+  std::vector<std::string> Resolve(const std::string& host) const;
+  // Creates a socket that listens at `*at`, and replaces port 0 by the chosen port. The errors are
+  // those of Streams::Listen. `on_ready` runs when a connection can be accepted, and may only
+  // schedule events.
+  absl::StatusOr<SocketId> Listen(Endpoint* at, absl::AnyInvocable<void()> on_ready);
   // Removes the oldest established connection from the listener's backlog, if there is one.
   std::optional<SocketId> Accept(SocketId listener);
   // Creates a socket and begins its handshake.
-  SocketId Connect(NodeId peer, uint16_t port);
+  SocketId Connect(const Endpoint& to);
   // Returns the connection of a socket, or null if the socket has been closed or forgotten.
   Connection* Find(SocketId id);
   // Closes a socket of either kind. Does nothing if it has been closed or forgotten.
@@ -47,12 +51,14 @@ class SocketTable {
 
  private:
   struct ListeningSocket {
-    uint16_t port;
+    Endpoint at;
     absl::AnyInvocable<void()> on_ready;
     std::vector<SocketId> backlog = {};  // includes the connections that are in their handshake
   };
 
-  Connection& Add(NodeId peer);
+  Connection& Add(Connection::Ends ends);
+  // Returns the next ephemeral port on which no socket listens.
+  uint16_t FreePort();
   // Runs `work` at `time`, unless the power is cut before.
   void At(Instant time, Work work);
   void Send(NodeId to, Segment segment);
@@ -71,6 +77,7 @@ class SocketTable {
   ConnectionContext context_;
   const std::unique_ptr<SimNetwork> endpoint_;
   SocketId last_id_;
+  uint32_t ports_taken_ = 0;
   uint64_t power_cuts_ = 0;
   Instant breaks_end_;  // when the links work again after the last Break
   std::map<SocketId, ListeningSocket> listeners_;

@@ -7,25 +7,31 @@ namespace paxosstore::sim {
 StreamStack::StreamStack(Simulation* simulation, NodeId node, StreamOptions options)
     : simulation_(simulation), sockets_(simulation, node, options) {}
 
-Streams& StreamStack::Open(ActorId process) {
-  CHECK_MSG(!process_.has_value(), "StreamStack::Open was called while a process is running");
+void StreamStack::Open(ActorId process) {
+  CHECK_MSG(process_ == nullptr || process_->sockets == nullptr,
+            "StreamStack::Open was called while a process is running");
   sockets_.PowerOn();
-  return process_.emplace(StreamProcess{simulation_, &sockets_, &splits_, process});
+  process_ = std::make_shared<StreamProcess>(StreamProcess{
+      simulation_, &sockets_, &choices_, process, simulation_->queue().life(process)});
+}
+
+std::unique_ptr<ProcessStreams> StreamStack::NewStreams(Executor* executor) {
+  CHECK_MSG(process_ != nullptr, "StreamStack::NewStreams was called before Open");
+  return std::make_unique<ProcessStreams>(process_, executor);
 }
 
 void StreamStack::OnProcessKilled() {
-  sockets_.CloseAll();
   EndProcess();
+  sockets_.CloseAll();
 }
 
 void StreamStack::OnPowerCut() {
-  sockets_.PowerOff();
   EndProcess();
+  sockets_.PowerOff();
 }
 
 void StreamStack::EndProcess() {
-  if (process_.has_value()) process_->Abandon();
-  process_.reset();
+  if (process_ != nullptr) process_->sockets = nullptr;
 }
 
 }  // namespace paxosstore::sim

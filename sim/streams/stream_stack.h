@@ -2,12 +2,12 @@
 //
 // The stack outlives the machine's processes. It never calls or destroys an object of a process
 // that has died, and does not depend on the destructors of such objects. They may be leaked, or
-// destroyed at any time before the stack.
+// destroyed at any time.
 #ifndef PAXOSSTORE_SIM_STREAMS_STREAM_STACK_H_
 #define PAXOSSTORE_SIM_STREAMS_STREAM_STACK_H_
 
 #include <cstddef>
-#include <optional>
+#include <memory>
 
 #include "core/runtime/stream.h"
 #include "sim/machines/simulation.h"
@@ -22,10 +22,13 @@ class StreamStack {
   // Creates the only stack of the machine `node`, which may be a client machine. It refuses
   // connections until a process listens. `simulation` must outlive the stack.
   StreamStack(Simulation* simulation, NodeId node, StreamOptions options = {});
+  ~StreamStack() { EndProcess(); }
 
-  // Returns the Streams of a process that starts, which is valid until the process ends. Its
-  // completions are events of `process`. REQUIRES: the previous process has ended.
-  Streams& Open(ActorId process);
+  // Turns the machine on, and begins a process that lasts for the current life of the actor
+  // `process`. REQUIRES: the previous process has ended.
+  void Open(ActorId process);
+  // Returns the Streams of one event loop of the latest process. Completions run on `executor`.
+  std::unique_ptr<ProcessStreams> NewStreams(Executor* executor);
   // Ends the process, if there is one, and closes its sockets as ~Stream and ~Listener do.
   void OnProcessKilled();
   // Ends the process, if there is one, and forgets all connections without telling the peers. The
@@ -42,8 +45,8 @@ class StreamStack {
 
   Simulation* const simulation_;
   SocketTable sockets_;
-  Moments splits_;
-  std::optional<ProcessStreams> process_;
+  Moments choices_;
+  std::shared_ptr<StreamProcess> process_;  // the latest process
 };
 
 }  // namespace paxosstore::sim

@@ -1,36 +1,43 @@
-// At most one scheduled event of a process. Destroying the object cancels the event.
+// A function that an executor runs on request. Destroying the object cancels the request.
 #ifndef PAXOSSTORE_SIM_STREAMS_WAKEUP_H_
 #define PAXOSSTORE_SIM_STREAMS_WAKEUP_H_
 
-#include "sim/kernel/event_queue.h"
+#include <memory>
+#include <utility>
+
+#include "absl/functional/any_invocable.h"
+#include "core/runtime/executor.h"
 
 namespace paxosstore::sim {
 
 class Wakeup {
  public:
-  // Creates a wakeup for the current life of `actor`. `queue` must outlive it.
-  Wakeup(EventQueue* queue, ActorId actor)
-      : queue_(queue), actor_(actor), life_(queue_->life(actor_)) {}
-  ~Wakeup() { queue_->Cancel(event_); }
+  // `work` may destroy this object. The object may outlive the executors that it has used.
+  explicit Wakeup(absl::AnyInvocable<void()> work)
+      : state_(std::make_shared<State>(State{std::move(work)})) {}
   Wakeup(const Wakeup&) = delete;
   Wakeup& operator=(const Wakeup&) = delete;
 
-  // Schedules `work`, unless an event is already scheduled or the process has been killed. `work`
-  // may destroy this object.
-  template <typename Function>
-  void Post(Function work) {
-    if (event_ != TimerId() || queue_->life(actor_) != life_) return;
-    event_ = queue_->Schedule(queue_->now(), actor_, EventKind::kPost, [this, work] {
-      event_ = {};
-      work();
-    });
+  // Makes `executor` run the work after `delay`, unless a request is already waiting.
+  void Request(Executor& executor, Duration delay = {}) {
+    if (std::exchange(state_->requested, true)) return;
+    Work run = [weak = std::weak_ptr(state_)] {
+      const std::shared_ptr<State> state = weak.lock();
+      if (state == nullptr) return;
+      state->requested = false;
+      state->work();
+    };
+    if (delay == Duration()) return executor.Post(std::move(run));
+    executor.After(delay, std::move(run));
   }
 
  private:
-  EventQueue* const queue_;
-  const ActorId actor_;
-  const Life life_;
-  TimerId event_;
+  struct State {
+    absl::AnyInvocable<void()> work;
+    bool requested = false;
+  };
+
+  const std::shared_ptr<State> state_;
 };
 
 }  // namespace paxosstore::sim

@@ -13,6 +13,7 @@
 #include "core/messages/message.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/system_random.h"
+#include "net/system/real_system.h"
 #include "net/transport/tcp_network.h"
 #include "sim/network/sim_network.h"
 #include "tests/conformance/network_conformance.h"
@@ -29,8 +30,8 @@ class TcpFixture {
                                                 std::make_shared<spdlog::sinks::null_sink_st>());
     std::vector<net::PeerAddress> all;
     for (uint32_t node = 1; node <= kNodes; ++node) {
-      networks_.push_back(std::make_unique<net::TcpNetwork>(&loop_.context(), &loop_, &random_, log,
-                                                            net::TcpNetworkOptions()));
+      networks_.push_back(std::make_unique<net::TcpNetwork>(&net::RealSystem(), &loop_, &random_,
+                                                            log, net::TcpNetworkOptions()));
       CHECK(networks_.back()->Listen("127.0.0.1", 0).ok());
       all.push_back({NodeId(node), "127.0.0.1", networks_.back()->port()});
     }

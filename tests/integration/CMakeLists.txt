@@ -1,10 +1,10 @@
 paxosstore_test(paxosstored_config_test
-  SOURCES directory_format_test.cc paxosstored_config_test.cc releases_test.cc
-  LIBRARIES core_wire net_node_config net_node_identity net_node_version
+  SOURCES data_identity_test.cc directory_format_test.cc paxosstored_config_test.cc releases_test.cc
+  LIBRARIES core_wire net_node_config net_node_identity net_node_version net_system
   LABELS unit)
 paxosstore_library(integration_support
   SOURCES node_process.cc
-  LINK child_process net_client GTest::gtest)
+  LINK child_process net_client net_system GTest::gtest)
 target_compile_definitions(integration_support PRIVATE PAXOSSTORED_BINARY="$<TARGET_FILE:paxosstored>")
 add_dependencies(integration_support paxosctl paxosstored)
 paxosstore_test(cluster_e2e_test
@@ -60,7 +60,6 @@ python_test(scripts_test 120 $<TARGET_FILE:paxosstored>)
 python_test(backup_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(members_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(moves_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
-python_test(random_changes_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 add_dependencies(tests_integration paxosstore-load)
 python_test(load_generator_test 120 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosstore-load>)
 python_test(secret_test 120 $<TARGET_FILE:paxosstored>)

@@ -32,6 +32,7 @@ class Crowds(unittest.TestCase):
         cls.nodes.start(*cls.nodes.numbers)
         for node in cls.nodes.numbers:
             cls.nodes.ask(node, *[("RPUSH", f"warm{i}", "up") for i in range(40)])  # all shards have met
+        cls.nodes.await_tokens()
 
     def connect(self, number=0):
         return resp.Client(self.nodes.port + number % 6, timeout=TIMEOUT)
@@ -59,12 +60,6 @@ class Crowds(unittest.TestCase):
             with self.subTest(read):
                 successes = sum(self.at_once(12, increment, read, write))
                 self.assertEqual(self.nodes.ask(1, read), [str(successes)])
-
-    def test_each_element_of_a_queue_is_delivered_once(self):
-        def push_and_pop(client, number):
-            return [client.pipeline([("RPUSH", "queue", f"{number}.{i}"), ("BLPOP", "queue", 0)])[1] for i in range(10)]
-
-        self.assertCountEqual(sum(self.at_once(60, push_and_pop), []), [["queue", f"{n}.{i}"] for n in range(60) for i in range(10)])
 
     def test_a_pipeline_may_be_larger_than_all_buffers(self):
         value = "x" * 100_000

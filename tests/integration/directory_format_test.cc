@@ -11,6 +11,7 @@
 #include <sstream>
 #include <string>
 
+#include "net/system/real_system.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore {
@@ -49,7 +50,7 @@ class DirectoryFormatTest : public testing::Test {
 };
 
 TEST_F(DirectoryFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
-  DirectoryFormat format(&config_, log_);
+  DirectoryFormat format(&net::RealSystem(), &config_, log_);
   ASSERT_TRUE(format.ClaimDirectory().ok());
   EXPECT_EQ(format.now(), storage::kOldestDataFormat) << "others may have an older program";
   const auto down = Others(kDataFormat + 2, 0);
@@ -69,7 +70,7 @@ TEST_F(DirectoryFormatTest, RisesToWhatAllNodesReadAndNoFurther) {
 }
 
 TEST_F(DirectoryFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
-  DirectoryFormat format(&config_, log_);
+  DirectoryFormat format(&net::RealSystem(), &config_, log_);
   ASSERT_TRUE(format.ClaimDirectory().ok());
   const auto all = Others(kDataFormat + 2, kDataFormat + 2);
   std::filesystem::create_directory(folder_ + "/IDENTITY.new");  // in the way

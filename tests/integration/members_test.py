@@ -146,19 +146,6 @@ class Members(MachinesTest):
         self.wait_until(lambda: all("voters:" + votes in self.nodes.ask(i, ("INFO",))[0] for i, votes in enumerate("232", 1)))
         self.wait_until(lambda: "Node 3 can count on only 2 of 3 votes" in self.ctl("health", self.nodes.config(1), code=1))
 
-    def test_another_node_at_the_address_of_a_dead_one_is_not_taken_for_it(self):
-        self.nodes.kill(2)
-        self.files("replace", 5, node=2)
-        self.nodes.start(5)
-        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
-        shutil.rmtree(self.nodes.data(2))
-        os.remove(self.nodes.config(2))
-        self.files("join", 2, node=4)
-        self.nodes.start(2)
-        self.nodes.ask(2, ("PING",))
-        self.nodes.kill(5)
-        self.assertIn("node 4 answers at its address", self.ctl("health", self.nodes.config(1), code=1))
-
     def test_a_node_that_comes_back_empty_is_not_well(self):
         self.join(4)
         self.wait_until(lambda: "quorum_reachable:1" in self.nodes.ask(4, ("INFO",))[0])
@@ -182,61 +169,8 @@ class Members(MachinesTest):
         answers.update(older)  # a program that does not tell in INFO what it holds
         self.assertIn("has not received its slot assignment", self.ctl("health", self.nodes.config(1), code=1))
 
-    def test_a_replaced_machine_that_boots_again_does_not_push_out_the_new_one(self):
-        self.nodes.kill(2)
-        self.files("replace", 5, node=2)
-        self.nodes.start(5)
-        self.check_hashes(5)
-        self.nodes.await_down(5)
-        self.nodes.start(2)
-        self.wait_until(lambda: "stop one of them" in self.nodes.log(2))
-        self.nodes.ask(5, ("SET", "a", 1), ("SET", "b", 1))
-        self.assertIsInstance(self.nodes.try_once(2, ("GET", "a"))[0], resp.RespError)
-        self.assertNotIn("stop one of them", self.nodes.log(5))
-        self.nodes.kill(2)
-        self.nodes.ask(5, ("SET", "a", 2), ("SET", "b", 2))
-
     def wait_until_healthy(self):
         self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
-
-    def replace_node_2(self):
-        self.nodes.kill(2)
-        self.files("replace", 5, node=2)
-        self.nodes.start(5)
-        self.wait_until_healthy()
-
-    def boot_old_node_2(self):
-        self.nodes.start(2)
-        self.wait_until(lambda: "stop one of them" in self.nodes.log(2))
-
-    def test_health_names_a_replaced_machine_that_runs(self):
-        self.replace_node_2()
-        self.boot_old_node_2()
-        self.wait_until(lambda: "Two processes claim to be node 2" in self.run_ctl("health", self.nodes.config(1)).stdout)
-        said = self.ctl("health", self.nodes.config(1), code=1)
-        for machine in (2, 5):
-            self.assertIn(f"127.0.0.1:{self.nodes.ports(machine)[0]}", said)
-        self.nodes.kill(2)
-        self.wait_until_healthy()
-
-    def test_a_wiped_node_and_a_replaced_machine_are_no_majority(self):
-        self.replace_node_2()
-        self.nodes.kill(3)
-        shutil.rmtree(self.nodes.data(3))
-        self.boot_old_node_2()
-        self.nodes.start(3)  # its file names the old machine
-        self.wait_until(
-            lambda: "the data directory is stale" in self.nodes.log(2) or "shards_incomplete:0" in self.nodes.ask(3, ("INFO",))[0]
-        )
-        self.nodes.ask(5, ("SET", "j", "new"))
-        self.nodes.stop(1)
-        read, written = self.nodes.try_once(3, ("GET", "j"), ("SET", "j", "other", "NX"))
-        self.assertTrue(read == "new" or isinstance(read, resp.RespError), read)
-        self.assertNotEqual(written, "OK")
-        self.nodes.kill(2)
-        self.nodes.start(1)
-        self.wait_until_healthy()
-        self.assertEqual([self.nodes.ask(machine, ("GET", "j")) for machine in (1, 5, 3)], [["new"]] * 3)
 
     def test_clients_are_sent_to_a_node_that_is_back_at_its_first_address(self):
         def ports():

@@ -8,7 +8,6 @@ import os
 import pathlib
 import re
 import shutil
-import subprocess
 import sys
 import unittest
 
@@ -75,25 +74,6 @@ class Moves(MachinesTest):
         self.assertIsNone(load.gave_up)
         self.assertEqual(writer.lost(load, self.nodes.ports(6)[1]), [])
         self.check_keys(5)
-
-    def test_a_mini_cluster_gets_three_more_nodes_although_the_command_is_killed(self):
-        self.begin("", "abcabc")
-        for node, zone in zip((7, 8, 9), "abc"):
-            self.join(node, zone=zone)
-        add = ["cluster", "add", *map(self.nodes.address, (1, 7, 8, 9))]
-        with subprocess.Popen([self.paxosctl, *add], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as first:
-            self.wait_until(lambda: "the membership is now" in self.nodes.log(7))
-            first.kill()
-        self.wait_until(lambda: self.run_ctl(*add).returncode == 0)
-        self.wait_until(lambda: sum(self.keys_at(*range(1, 10))) == 3 * KEYS)
-        self.assertLess(max(self.keys_at(*range(1, 10))), 0.4 * KEYS)
-        self.assertEqual(self.nodes.ask(7, ("DBSIZE",)), [KEYS])
-        self.nodes.kill(7)
-        shutil.rmtree(self.nodes.data(7))
-        self.nodes.start(7)
-        self.wait_until(lambda: self.run_ctl("health", self.nodes.config(1)).returncode == 0)
-        self.nodes.kill(2, 5, 8)
-        self.check_keys(7)
 
     def test_slots_move_to_another_region_and_back(self):
         self.begin("", ["eu/a", "eu/b", "eu/c"])

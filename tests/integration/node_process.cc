@@ -16,6 +16,8 @@
 #include <thread>
 #include <utility>
 
+#include "net/system/real_system.h"
+
 namespace paxosstore {
 
 namespace {
@@ -71,7 +73,7 @@ bool Reserve(int block) {
 }  // namespace
 
 std::unique_ptr<RespClient> ConnectTo(uint16_t port) {
-  auto client = std::make_unique<RespClient>("127.0.0.1", port, kReplyWithin);
+  auto client = std::make_unique<RespClient>(net::RealSystem(), "127.0.0.1", port, kReplyWithin);
   return client->ok() ? std::move(client) : nullptr;
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "net/node/config.h"
+#include "net/system/real_system.h"
 
 namespace paxosstore {
 namespace {
@@ -19,11 +20,11 @@ nodes { id: 3 host: "c" peer_port: 8001 resp_port: 7001 }
 const std::string kLeast = std::string("cluster: \"shop\" data_dir: \"d\" self: 1") + kNodes;
 
 std::string ErrorOf(const std::string& text, std::optional<uint32_t> self = std::nullopt) {
-  return std::string(ParseConfig(text, "n.textproto", self).status().message());
+  return std::string(ParseConfig(net::RealSystem(), text, "n.textproto", self).status().message());
 }
 
 TEST(ConfigTest, LeastFileIsEnoughAndDefaultsAreThoseOfTheParts) {
-  const auto config = ParseConfig(kLeast, "n.textproto", std::nullopt);
+  const auto config = ParseConfig(net::RealSystem(), kLeast, "n.textproto", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
   EXPECT_EQ(config->cluster, "shop");
   EXPECT_EQ(config->self, NodeId(1));
@@ -37,7 +38,8 @@ TEST(ConfigTest, LeastFileIsEnoughAndDefaultsAreThoseOfTheParts) {
 
 TEST(ConfigTest, ReplicasWaitForASilentNodeAsLongAsConnectionsDo) {
   const auto timeout = [](const std::string& settings) {
-    const ShardOptions shard = ParseConfig(kLeast + settings, "n", std::nullopt).value().shard;
+    const ShardOptions shard =
+        ParseConfig(net::RealSystem(), kLeast + settings, "n", std::nullopt).value().shard;
     return shard.heartbeat_every * shard.silent_heartbeats_max;
   };
   EXPECT_EQ(timeout(""), Seconds(5));
@@ -45,9 +47,9 @@ TEST(ConfigTest, ReplicasWaitForASilentNodeAsLongAsConnectionsDo) {
 }
 
 TEST(ConfigTest, TheSettingsThatArePrintedAreTheDefaults) {
-  const std::string printed = DefaultSettings();
-  const auto least = ParseConfig(kLeast, "n", std::nullopt);
-  const auto config = ParseConfig(kLeast + printed, "n", std::nullopt);
+  const std::string printed = DefaultSettings(net::RealSystem());
+  const auto least = ParseConfig(net::RealSystem(), kLeast, "n", std::nullopt);
+  const auto config = ParseConfig(net::RealSystem(), kLeast + printed, "n", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
   EXPECT_EQ(config->shard.resident_bytes_max, least->shard.resident_bytes_max);
   EXPECT_EQ(config->shard.copy_bytes_per_second, least->shard.copy_bytes_per_second);
@@ -64,7 +66,7 @@ TEST(ConfigTest, TheSettingsThatArePrintedAreTheDefaults) {
 }
 
 TEST(ConfigTest, EverySettingReachesItsOption) {
-  const auto config = ParseConfig(kLeast + R"(
+  const auto config = ParseConfig(net::RealSystem(), kLeast + R"(
 shards: 2
 resp { listen: "0.0.0.0" clients_max: 5 pipeline_max: 7 bulk_max: "2MiB" output_max: "3MiB"
        idle_timeout: "4s" drain_max: "7s" fan_out: false forward: false }
@@ -147,7 +149,7 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
 }
 
 TEST(ConfigTest, TheLongestPrefixChoosesTheEngineAndLsmHasTheRest) {
-  const auto config = ParseConfig(kLeast + R"(
+  const auto config = ParseConfig(net::RealSystem(), kLeast + R"(
 engines { rules { prefix: "user" engine: "main_delta" } rules { prefix: "user:s" engine: "bitcask" } }
 )",
                                   "n.textproto", std::nullopt);
@@ -179,7 +181,7 @@ TEST(ConfigTest, WrongEnginesAreToldWithTheirPlaceAndTheRightOnes) {
 }
 
 TEST(ConfigTest, CommandLineGoesBeforeTheFile) {
-  EXPECT_EQ(ParseConfig(kLeast, "n.textproto", 3)->self, NodeId(3));
+  EXPECT_EQ(ParseConfig(net::RealSystem(), kLeast, "n.textproto", 3)->self, NodeId(3));
   EXPECT_EQ(ErrorOf(kLeast, 4), "n.textproto:1:31: self: there is no node 4 among the nodes");
 }
 
@@ -231,14 +233,18 @@ std::string SixNodes(const std::string& zones) {
 }
 
 TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
-  const auto config = ParseConfig(SixNodes("cbacba"), "n", std::nullopt);
+  const auto config = ParseConfig(net::RealSystem(), SixNodes("cbacba"), "n", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
   EXPECT_EQ(config->InitialMembersByZone(), (std::vector<NodeId>{NodeId(1), NodeId(4), NodeId(2),
                                                                  NodeId(5), NodeId(3), NodeId(6)}));
   EXPECT_EQ(config->MakePlacement().shards(), 1u);
   std::string many;
   while (many.size() < 156) many += "abc";
-  EXPECT_EQ(ParseConfig(SixNodes(many), "n", std::nullopt)->MakePlacement().nodes().size(), 156u);
+  EXPECT_EQ(ParseConfig(net::RealSystem(), SixNodes(many), "n", std::nullopt)
+                ->MakePlacement()
+                .nodes()
+                .size(),
+            156u);
   EXPECT_THAT(ErrorOf(SixNodes(many + "abc")), HasSubstr("159 nodes; a cluster has"));
   for (const std::string wrong : {"aabbc ", "aaabbc", "aabbcd", "      "}) {
     EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("6 nodes need three zones with 2 nodes each"));
@@ -247,7 +253,7 @@ TEST(ConfigTest, SixNodesLieInThreeZonesWhateverTheirNames) {
 }
 
 TEST(ConfigTest, ThreeNodesMayHaveAZoneEach) {
-  EXPECT_TRUE(ParseConfig(SixNodes("abc"), "n", std::nullopt).ok());
+  EXPECT_TRUE(ParseConfig(net::RealSystem(), SixNodes("abc"), "n", std::nullopt).ok());
   for (const std::string wrong : {"aab", "ab "})
     EXPECT_THAT(ErrorOf(SixNodes(wrong)), HasSubstr("a different `zone`, or none"));
 }
@@ -261,7 +267,7 @@ TEST(ConfigTest, AllErrorsAreReportedAtOnce) {
 }
 
 TEST(ConfigTest, MissingFileIsNamed) {
-  const auto config = LoadConfig("/nonexistent/node.textproto", std::nullopt);
+  const auto config = LoadConfig(net::RealSystem(), "/nonexistent/node.textproto", std::nullopt);
   EXPECT_EQ(config.status().message(), "/nonexistent/node.textproto: cannot be read");
 }
 

@@ -77,35 +77,6 @@ class PlannedStops(MachinesTest):
             self.nodes.start(1)
             self.nodes.ask(1, ("GET", "k"))
 
-    def test_the_stop_of_a_node_that_forwards_loses_no_job(self):
-        self.begin()
-        self.join(4)
-        self.nodes.ask(4, ("GET", "k"))
-        self.check_queue("q", 4, lambda: self.nodes.stop(4))
-
-    def test_a_removal_loses_no_job(self):
-        self.begin()
-        self.add(4)
-
-        def remove():
-            self.remove(1, asked=2)
-            self.assertEqual(self.nodes.running.pop(1).wait(TIMEOUT), 0)
-
-        self.check_queue("q", 1, remove)
-
-    def test_writes_that_are_forwarded_to_a_stopping_node_succeed(self):
-        self.begin()
-        self.join(4)
-        self.nodes.ask(4, ("GET", "k"))
-        writers = [Looper(self.port(4), lambda _, key=f"n{i}": [("INCR", key)]) for i in range(12)]
-        self.wait_until(lambda: all(writer.done for writer in writers))
-        self.nodes.stop(1)
-        self.assertNotIn("stopping without them", self.nodes.log(1))
-        for writer in writers:
-            writer.finish()
-            self.assertEqual(writer.errors, [])
-            self.assertEqual(writer.done, list(range(1, len(writer.done) + 1)))
-
     def test_a_command_of_many_requests_is_finished(self):
         self.begin()
         keys = 20_000

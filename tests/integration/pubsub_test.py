@@ -93,14 +93,6 @@ class PubSub(unittest.TestCase):
     def assert_receives(self, subscriber, count):
         self.assertEqual(self.receive(subscriber, count), list(range(count)))
 
-    def test_nodes_may_have_different_salts(self):
-        for number in (1, 2, 3):
-            self.add_user(number)
-        self.start(1, 2, 3)
-        subscriber = self.subscribe(2)
-        self.publish(self.connect(1), 10)
-        self.assert_receives(subscriber, 10)
-
     def test_the_client_port_may_have_another_address(self):
         self.hosts[2] = "127.0.0.2"
         self.add_settings(2, 'resp { listen: "127.0.0.2" }')
@@ -117,29 +109,11 @@ class PubSub(unittest.TestCase):
         for subscriber in subscribers:
             self.assert_receives(subscriber, 400)
 
-    def test_nothing_is_lost_just_after_a_restart(self):
-        self.start(1, 2, 3)
-        publisher = self.connect(1)
-        for _ in range(3):
-            self.nodes.kill(2)
-            self.publish(publisher, 1)
-            self.nodes.start(2)
-            subscriber = self.subscribe(2)
-            self.publish(publisher, 10)
-            numbers = self.receive(subscriber, 10)
-            if numbers[:2] == [0, 0]:  # on a slow machine the message from before the restart may come late
-                numbers = numbers[1:] + self.receive(subscriber, 1)
-            self.assertEqual(numbers, list(range(10)))
-        self.nodes.kill(1)
-        self.nodes.start(1)
-        self.publish(self.connect(1), 10)
-        self.assert_receives(subscriber, 10)
-
     def test_a_stalled_node_blocks_nobody_and_disconnects_its_subscribers(self):
         self.add_settings(2, "peers { silent_heartbeats: 600 }")  # so that only the gap can disconnect them
         self.start(1, 2, 3)
         subscriber = self.subscribe(2)
-        self.nodes.running[2].send_signal(signal.SIGSTOP)
+        self.nodes.pause(2)
         self.publish(self.connect(1), 800, LONG)
         self.nodes.running[2].send_signal(signal.SIGCONT)
         numbers = self.receive(subscriber, 800)

@@ -22,7 +22,8 @@ from timeouts import TIMEOUT, REQUESTS, SLOWNESS  # noqa: E402
 
 PAXSIM = PAXOSSTORED = None
 # Clients are patient: a slow machine is no fault.
-WORKLOAD = f'workload {{ clients: 4 attempt_timeout: "{4 * SLOWNESS}s" mix: ["get 1", "set 1"] }}\n'
+WORKLOAD = f"""workload {{ clients: 4 attempt_timeout: "{4 * SLOWNESS}s" mix: ["get 1", "set 1"]
+                         transactions: "1/4" pipelines: "1/4" }}\n"""
 KILLS = REQUESTS + WORKLOAD + """
 event { at: "1s" kill_process: 1 }
 event { at: "2s" start: 1 }
@@ -33,9 +34,12 @@ event { at: "4s" when { does: "promises" } crash: 2 }
 phases { faults: "5s" grace: "1s" calm: "1s" }
 """
 ZONES = REQUESTS + f"""
+level: "nodes"
 cluster {{ nodes: 6 }}
+node {{ password: "secret" }}
 workload {{ clients: 4 objects: 10 attempt_timeout: "{4 * SLOWNESS}s"
-           lists_of_ten: 2 sets_of_ten: 2 sorted_sets_of_ten: 2 streams_of_ten: 2 }}
+           lists_of_ten: 2 sets_of_ten: 2 sorted_sets_of_ten: 2 streams_of_ten: 2 listings: "1/32"
+           resp {{ resp2: "1/2" split_bytes: "1/8" counts: "1/16" split_commands: "1/8" messages: "1/32" }} }}
 event {{ at: "2s" crash_zone {{ node: 1 node: 4 }} }}
 phases {{ faults: "4s" grace: "2s" calm: "2s" }}
 """
@@ -81,6 +85,7 @@ class RealRun(unittest.TestCase):
         code, said = self.run_real(ZONES)
         self.assertEqual(code, 0, said)
         self.assertRegex(said, r"crash zone +1 ")
+        self.assertIn("not done: the clients' oracles that need a time limit", said)
 
     def test_a_system_that_forgets_is_found_out(self):
         server = shlex.join([sys.executable, os.path.join(HERE, "forgetful_server.py")])
@@ -89,6 +94,7 @@ class RealRun(unittest.TestCase):
                                    "--system", server + " {host} {port}")
         self.assertEqual(code, 1, said)
         self.assertIn("FAILED: ", said)
+        self.assertIn("not done: transactions, pipelines", said)
         self.assertTrue(os.path.exists(os.path.join(kept, "node-3", "node.log")), said)
 
     def test_nodes_that_lost_their_disks_in_turn_are_compared(self):

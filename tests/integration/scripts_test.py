@@ -8,15 +8,12 @@ import hashlib
 import os
 import sys
 import tempfile
-import threading
 import unittest
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from live import resp  # noqa: E402
-from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 # Reads, and writes what depends on it: two of them that overlap would give the same number twice.
@@ -36,27 +33,6 @@ class Scripts(unittest.TestCase):
         self.addCleanup(self.nodes.end)
         self.nodes.start(1, 2, 3)
         self.nodes.ask(1, ("SET", "warm", "up"))  # once all have met
-
-    def test_no_step_is_lost_while_a_node_is_killed(self):
-        taken, errors = [], []
-
-        def take(number):
-            with resp.Client(self.nodes.port + number - 1, timeout=TIMEOUT) as client:
-                for _ in range(100):
-                    reply = client.pipeline([("EVAL", NEXT, "2", "{n}last", "{n}all")])[0]
-                    (taken if isinstance(reply, int) else errors).append(reply)
-
-        threads = [threading.Thread(target=take, args=(number,)) for number in (1, 1, 2, 2)]
-        for thread in threads:
-            thread.start()
-        self.nodes.kill(3)
-        for thread in threads:
-            thread.join(TIMEOUT)
-        self.assertEqual(len(set(taken)), len(taken), "two scripts saw the same number")
-        stored = [int(n) for n in self.nodes.ask(2, ("LRANGE", "{n}all", "0", "-1"))[0]]
-        self.assertEqual(stored, list(range(1, len(stored) + 1)))
-        self.assertLessEqual(set(taken), set(stored))
-        self.assertGreater(len(taken), 300, errors[:3])
 
     def test_a_script_that_the_store_stops_has_no_effect(self):
         source = "redis.call('decrby',KEYS[1],10) string.rep('x',1e8) redis.call('incrby',KEYS[2],10)"

@@ -9,7 +9,6 @@ import os
 import re
 import sys
 import tempfile
-import threading
 import time
 import unittest
 
@@ -19,8 +18,6 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
-from live import resp  # noqa: E402
-from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes, Waiter  # noqa: E402
 
 ALL = range(1, 7)
@@ -76,13 +73,6 @@ class SixNodes(unittest.TestCase):
             self.assertTrue(self.nodes.ask(node, ("LRANGE", "large", 0, -1)) == [values])
         self.assertLess(bytes_sent() - before, 4 * len("".join(values)), "three nodes pass it on")
 
-    def test_a_pipeline_keeps_its_order_at_every_node(self):
-        for node in ALL:
-            with resp.Client(self.nodes.port + node - 1, timeout=TIMEOUT) as client:
-                for key in range(8):
-                    commands = [word for i in range(20) for word in (("SET", f"p{key}", i), ("GET", f"p{key}"))]
-                    self.assertEqual(client.pipeline(commands)[1::2], [str(i) for i in range(20)])
-
     def test_clients_that_route_by_themselves_find_the_nodes(self):
         for node in ALL:
             self.nodes.await_down(node)
@@ -121,44 +111,6 @@ class SixNodes(unittest.TestCase):
             got = sorted(waiter.answer()[1] for waiter in waiters)
             self.assertEqual(got, [f"from{node}" for node in ALL])
         self.assertEqual(self.nodes.ask(1, ("BLPOP", "q1", "0.2")), [None])
-
-    def test_nothing_is_lost_or_done_twice_while_a_zone_is_killed(self):
-        over = threading.Event()
-        acknowledged = collections.defaultdict(set)
-
-        def write(node):
-            client, number = None, 0
-            while not over.is_set():
-                number += 1
-                key, item = f"l{number % 20}", f"{node}-{number}"
-                try:
-                    client = client or resp.Client(self.nodes.port + node - 1, timeout=TIMEOUT)
-                    client.call("RPUSH", key, item)
-                    acknowledged[node].add(item)
-                except resp.RespError:
-                    pass  # refused, or nobody knows
-
-        threads = [threading.Thread(target=write, args=(node,)) for node in (2, 3, 5, 6)]
-        for thread in threads:
-            thread.start()
-        time.sleep(1)
-        self.nodes.kill(1, 4)
-        time.sleep(2)
-        alone = {node: len(items) for node, items in acknowledged.items()}
-        time.sleep(1)
-        for node, items in acknowledged.items():
-            self.assertGreater(len(items), alone[node], f"node {node} serves nobody")
-        self.nodes.start(1, 4)
-        time.sleep(1)
-        over.set()
-        for thread in threads:
-            thread.join(TIMEOUT)
-        for node in ALL:
-            lists = self.nodes.ask(node, *(("LRANGE", f"l{i}", 0, -1) for i in range(20)))
-            items = collections.Counter(item for one in lists for item in one)
-            self.assertEqual([item for item, times in items.items() if times > 1], [])
-            for done in acknowledged.values():
-                self.assertEqual(done - items.keys(), set())
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "net/client/store_client.h"
+#include "net/system/real_system.h"
 #include "tests/integration/node_process.h"
 
 namespace paxosstore {
@@ -32,7 +33,7 @@ TEST(StoreClientTest, CountsRightWhileNodesAreKilled) {
   std::vector<std::jthread> clients;
   for (uint32_t first = 1; first <= 3; ++first) {
     clients.emplace_back([&, first](const std::stop_token& stop) {
-      StoreClient store(At(cluster, first));
+      StoreClient store(net::RealSystem(), At(cluster, first));
       while (!stop.stop_requested()) {
         const absl::StatusOr<Reply> reply = store.Do({"INCR", "visits"});
         ASSERT_TRUE(reply.ok()) << reply.status();
@@ -49,7 +50,7 @@ TEST(StoreClientTest, CountsRightWhileNodesAreKilled) {
     ASSERT_TRUE(cluster.WaitReady(victim));
   }
   clients.clear();
-  StoreClient store(At(cluster));
+  StoreClient store(net::RealSystem(), At(cluster));
   EXPECT_EQ(store.Do({"GET", "visits"}).value(), Reply::Bulk(std::to_string(done)));
 }
 
@@ -61,12 +62,12 @@ TEST(StoreClientTest, FinishesWhatAnEarlierProcessBegan) {
   const Reply both = Reply::Array({Reply::Integer(-5), Reply::Integer(5)});
   StoreClient::Name name, unused;
   {
-    StoreClient store(At(cluster, 1));
+    StoreClient store(net::RealSystem(), At(cluster, 1));
     name = store.next();
     EXPECT_EQ(store.DoAll(transfer).value(), both);
     unused = store.next();
   }
-  StoreClient store(At(cluster, 2));
+  StoreClient store(net::RealSystem(), At(cluster, 2));
   EXPECT_EQ(store.Finish(name, transfer).value(), both) << "the first answer";
   EXPECT_EQ(store.Do({"GET", "{bank}bob"}).value(), Reply::Bulk("5"));
   EXPECT_EQ(store.Finish(unused, {{"INCR", "{bank}bob"}}).value(),
@@ -76,7 +77,7 @@ TEST(StoreClientTest, FinishesWhatAnEarlierProcessBegan) {
 TEST(StoreClientTest, ATransactionOfOneCommandReturnsAnArray) {
   TestCluster cluster(1);
   cluster.StartAll();
-  StoreClient store(At(cluster));
+  StoreClient store(net::RealSystem(), At(cluster));
   const std::vector<StoreClient::Words> one = {{"INCR", "n"}};
   const StoreClient::Name name = store.next();
   EXPECT_EQ(store.DoAll(one).value(), Reply::Array({Reply::Integer(1)}));
@@ -90,23 +91,24 @@ TEST(StoreClientTest, MoreClientsThanAKeyRemembersAllSucceed) {
   std::vector<std::jthread> clients;
   for (uint32_t i = 0; i < 100; ++i) {
     clients.emplace_back([&, i] {
-      StoreClient store(At(cluster, 1 + i % 3));
+      StoreClient store(net::RealSystem(), At(cluster, 1 + i % 3));
       for (int n = 0; n < 10; ++n) EXPECT_EQ(store.Do({"INCR", "hot"}).status(), absl::OkStatus());
     });
   }
   clients.clear();
-  EXPECT_EQ(StoreClient(At(cluster)).Do({"GET", "hot"}).value(), Reply::Bulk("1000"));
+  EXPECT_EQ(StoreClient(net::RealSystem(), At(cluster)).Do({"GET", "hot"}).value(),
+            Reply::Bulk("1000"));
 }
 
 TEST(StoreClientTest, RenewsATokenThatIsTooOldUnlessItWasNoted) {
   TestCluster cluster(3);
   cluster.StartAll();
-  while (StoreClient(At(cluster)).next().token == 0) std::this_thread::yield();
-  StoreClient noting(At(cluster)), store(At(cluster));
+  while (StoreClient(net::RealSystem(), At(cluster)).next().token == 0) std::this_thread::yield();
+  StoreClient noting(net::RealSystem(), At(cluster)), store(net::RealSystem(), At(cluster));
   noting.next();
   // Other clients, whose tokens are half a second ahead, fill the window and overflow it.
   for (uint64_t client = 1; client <= 33; ++client) {
-    const uint64_t ahead = StoreClient(At(cluster)).next().token + 500'000;
+    const uint64_t ahead = StoreClient(net::RealSystem(), At(cluster)).next().token + 500'000;
     ASSERT_TRUE(store.Finish({client, 1, ahead}, {{"INCR", "n"}}).ok());
   }
   EXPECT_EQ(store.Do({"INCR", "n"}).value(), Reply::Integer(34));
@@ -118,7 +120,7 @@ TEST(StoreClientTest, TellsWhetherACommandWasDone) {
   TestCluster cluster(3);
   StoreClientOptions options = At(cluster);
   options.attempts_max = 3;
-  StoreClient store(options);
+  StoreClient store(net::RealSystem(), options);
   EXPECT_TRUE(absl::IsUnavailable(store.Do({"INCR", "n"}).status())) << "nobody is there";
   cluster.StartAll();
   EXPECT_EQ(store.Do({"SET", "text", "v"}).value(), Reply::Ok());

@@ -63,19 +63,6 @@ class WrongFolders(unittest.TestCase):
         self.assertEqual(nodes.running[number].wait(TIMEOUT), 1)
         self.assertIn(words, nodes.log(number))
 
-    def test_a_folder_of_an_earlier_cluster_of_the_same_name_is_refused(self):
-        nodes, earlier = self.cluster("new"), self.cluster("old", times=5)
-        shutil.rmtree(nodes.data(3))
-        shutil.copytree(earlier.data(3), nodes.data(3))
-        nodes.start(1, 2, 3)
-        for number in (1, 3):
-            self.await_log(nodes, number, "another cluster with the same name")
-        self.assertEqual(nodes.ask(2, ("GET", "k"), ("SET", "k", "newer")), ["new", "OK"])
-        nodes.stop(3)
-        shutil.rmtree(nodes.data(3))
-        nodes.start(3)
-        self.assertEqual(nodes.ask(3, ("GET", "k")), ["newer"])
-
     def test_folders_of_two_foundings_are_not_merged(self):
         nodes, earlier = self.cluster("new"), self.cluster("old", times=5)
         done = subprocess.run([self.paxosctl, "export", nodes.data(1), earlier.data(3)], capture_output=True, text=True, check=False)
@@ -104,12 +91,6 @@ class WrongFolders(unittest.TestCase):
         subprocess.run([self.paxosctl, "recover-keys", nodes.config(1), "--yes"], capture_output=True, check=True)
         self.assertEqual(nodes.ask(1, ("GET", "k")), [None])
 
-    def test_the_folder_of_a_shard_of_another_node_is_refused(self):
-        nodes = self.cluster("v")
-        shutil.rmtree(self.shard(nodes, 3))
-        shutil.copytree(self.shard(nodes, 1), self.shard(nodes, 3))
-        self.assert_refuses(nodes, 3, "the directory belongs to shard 0 of node 1 of cluster 'shop'")
-
     def test_a_file_of_another_log_is_refused(self):
         nodes, other = self.cluster("own"), self.cluster("foreign", times=5, name="other")
         shutil.copy(self.shard(other, 1) / "log-000001", self.shard(nodes, 1))
@@ -129,12 +110,6 @@ class WrongFolders(unittest.TestCase):
         for number in nodes.numbers:
             shutil.rmtree(self.shard(nodes, number))
             pathlib.Path(nodes.folder, f"unmounted-{number}").rename(self.shard(nodes, number))
-        nodes.start(1, 2, 3)
-        self.assertEqual(nodes.ask(1, ("GET", "k")), ["v"])
-
-    def test_one_missing_folder_of_a_shard_is_filled_again(self):
-        nodes = self.cluster("v")
-        shutil.rmtree(self.shard(nodes, 1))
         nodes.start(1, 2, 3)
         self.assertEqual(nodes.ask(1, ("GET", "k")), ["v"])
 

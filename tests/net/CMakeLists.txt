@@ -9,15 +9,15 @@ paxosstore_test(net_resp_allocation_test
   LABELS unit)
 paxosstore_test(net_loop_test
   SOURCES asio_executor_test.cc
-  LIBRARIES net_loop
+  LIBRARIES net_asio
   LABELS unit)
 paxosstore_test(net_transport_test
   SOURCES cluster_secret_test.cc bootstrap_test.cc transport_test.cc
-  LIBRARIES net_loop net_transport core_replica
+  LIBRARIES net_asio net_system net_transport core_replica
   LABELS unit)
 paxosstore_test(net_server_test
   SOURCES commands_document_test.cc relay_test.cc reply_queue_test.cc server_channels_test.cc server_commands_test.cc server_keys_test.cc server_metrics_test.cc server_pipeline_test.cc server_scripts_test.cc
     server_overload_test.cc server_transactions_test.cc server_users_test.cc
-  LIBRARIES net_server
+  LIBRARIES net_asio net_server net_system
   LABELS unit)
 add_subdirectory(settings)

@@ -35,7 +35,7 @@ TEST(ClusterSecretTest, AProofIsOfNoUseElsewhere) {
   others[4].dialler.place.host = "elsewhere";
   for (const Greetings& other : others)
     EXPECT_NE(secret.ProofFault(Role::kDialler, other, proofs), "");
-  EXPECT_NE(secret.Challenge(), secret.Challenge());
+  EXPECT_NE(secret.Challenge(RealSystem()), secret.Challenge(RealSystem()));
 }
 
 TEST(ClusterSecretTest, WithoutOneOnlyLoopbackIsAccepted) {
@@ -57,7 +57,7 @@ TEST_F(TransportTest, NodesNeedOneKeyInCommon) {
                         {{{"a"}}, {}, "it has no secret"}};
   for (const Case& each : cases) {
     SCOPED_TRACE(&each - cases);
-    Endpoint a(&loop_, 1), b(&loop_, 2);
+    TestNode a(&loop_, 1), b(&loop_, 2);
     a.me.secret = each.one;
     b.me.secret = each.other;
     a.Listen();
@@ -88,13 +88,13 @@ std::string SaidAtOnce(const std::vector<Hello>& hellos) {
 }
 
 TEST_F(TransportTest, AnImpostorIsNotHeardAndPushesNobodyOut) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   a.me.secret = b.me.secret = {{"key"}};
   Connect(a, b);
   Identity impostor = b.me;
   impostor.process = 99;
   impostor.place = {"127.0.0.1", 1, 1};
-  const Greetings overheard{impostor.ToChallenge(), a.me.ToChallenge()};
+  const Greetings overheard{impostor.ToChallenge(RealSystem()), a.me.ToChallenge(RealSystem())};
   const std::vector<Hello> attempts[] = {
       {impostor.ToHello()},
       {overheard.dialler},
@@ -110,7 +110,7 @@ TEST_F(TransportTest, AnImpostorIsNotHeardAndPushesNobodyOut) {
 
 // It has got the address of a machine that is gone.
 TEST_F(TransportTest, AnImpostorThatIsDialledIsToldNothing) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   a.me.secret = b.me.secret = {{"key"}};
   a.Listen();
   tcp::acceptor impostor(loop_.context(),
@@ -119,7 +119,7 @@ TEST_F(TransportTest, AnImpostorThatIsDialledIsToldNothing) {
   impostor.async_accept(socket, [](boost::system::error_code) {});
   a.network->Start(a.me, {{NodeId(2), "127.0.0.1", impostor.local_endpoint().port()}});
   ASSERT_TRUE(RunUntil(loop_, [&] { return socket.is_open(); }));
-  const Greetings overheard{a.me.ToChallenge(), b.me.ToChallenge()};
+  const Greetings overheard{a.me.ToChallenge(RealSystem()), b.me.ToChallenge(RealSystem())};
   const std::string bytes =
       SaidAtOnce({overheard.listener, b.me.ToProof(Role::kListener, overheard)});
   boost::asio::write(socket, boost::asio::buffer(bytes));
@@ -130,7 +130,7 @@ TEST_F(TransportTest, AnImpostorThatIsDialledIsToldNothing) {
 TEST_F(TransportTest, StrangersGetNeitherMemoryNorAllConnections) {
   TcpNetworkOptions patient;
   patient.heartbeat_every = Seconds(3600);
-  Endpoint a(&loop_, 1, patient), b(&loop_, 2);
+  TestNode a(&loop_, 1, patient), b(&loop_, 2);
   a.Listen();
   b.Listen();
   a.network->Start(a.me, {b.address()});

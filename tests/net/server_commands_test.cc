@@ -124,6 +124,8 @@ TEST_F(ServerTest, CommandDescribesDataAndServerCommandsAlike) {
                    "*2\r\n*10\r\n$3\r\nget\r\n:2\r\n*2\r\n+readonly\r\n+fast\r\n:1\r\n:1\r\n:1\r\n"
                    "*3\r\n+@read\r\n+@string\r\n+@fast\r\n*0\r\n*0\r\n*0\r\n$-1\r\n"));
   EXPECT_TRUE(Says(*wire, "COMMAND GETKEYS MSET a 1 b 2\r\n", "*2\r\n$1\r\na\r\n$1\r\nb\r\n"));
+  EXPECT_TRUE(Says(*wire, "COMMAND GETKEYS WATCH a b\r\n", "*2\r\n$1\r\na\r\n$1\r\nb\r\n"));
+  EXPECT_TRUE(Says(*wire, "COMMAND GETKEYS HSCAN a 0\r\n", "*1\r\n$1\r\na\r\n"));
   EXPECT_TRUE(Says(*wire, "COMMAND GETKEYS PING\r\n", "-ERR The command has no key arguments\r\n"));
   EXPECT_TRUE(Says(*wire, "COMMAND GETKEYS NOPE\r\n", "-ERR Invalid command specified\r\n"));
   EXPECT_TRUE(Says(*wire, "COMMAND LIST FILTERBY PATTERN incr*\r\n",
@@ -219,6 +221,16 @@ TEST_F(ServerTest, KeysOfSeveralObjectsFanOut) {
   EXPECT_TRUE(Says(*wire, "DEL a b c\r\n", ":2\r\n"));
   backend_.outcome = Outcome::kRefused;
   EXPECT_TRUE(Says(*wire, "DEL a b\r\n", "-OVERLOADED not done: because\r\n"));
+}
+
+TEST_F(ServerTest, ACommandOnManyObjectsFitsIntoTheQueueAndIsNotOvertaken) {
+  auto wire = Connect();
+  backend_.queued_max = 2;
+  EXPECT_TRUE(Says(*wire, "MSET a 1 b 1 c 1\r\nSET c 2\r\nGET c\r\n", "+OK\r\n+OK\r\n$1\r\n2\r\n"));
+  backend_.objects.clear();
+  backend_.outcome = Outcome::kRefused;
+  EXPECT_TRUE(Says(*wire, "DEL a b c\r\n", "-OVERLOADED not done: because\r\n"));
+  EXPECT_EQ(backend_.objects, std::vector<std::string>{"a"});
 }
 
 // One part done, the other refused.

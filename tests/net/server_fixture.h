@@ -20,8 +20,8 @@
 
 #include "core/model/whole_state.h"
 #include "net/asio/asio_executor.h"
-#include "net/asio/system_clock.h"
 #include "net/server/server.h"
+#include "net/system/real_system.h"
 #include "tests/net/loop_fixture.h"
 
 namespace paxosstore::net {
@@ -103,6 +103,7 @@ class MemoryBackend : public Backend {
     });
   }
   uint32_t shards() const override { return 1; }
+  uint32_t queue_max() const override { return queued_max; }
   // Nobody waits here: see tests/core/replica/requests/waiting_test.cc.
   void StopWaiting(const std::string&, uint64_t waiter, bool) override { stopped.insert(waiter); }
   bool QuorumReachable(std::string_view) const override { return quorum; }
@@ -115,6 +116,7 @@ class MemoryBackend : public Backend {
   }
 
   Outcome outcome = Outcome::kOk;
+  uint32_t queued_max = 4096;
   bool quorum = true;
   bool lists_refused = false;
   bool others_write = false;  // with each request comes a new object, behind all others
@@ -177,7 +179,8 @@ class ServerTest : public testing::Test {
     facts.version = "0";
     auto log = std::make_shared<spdlog::logger>(
         "test", std::make_shared<spdlog::sinks::ostream_sink_st>(lines_));
-    server_ = std::make_unique<Server>(std::vector{&loop_}, &clock_, log, options, facts);
+    server_ =
+        std::make_unique<Server>(&RealSystem(), std::vector{server_loop_}, log, options, facts);
     ASSERT_TRUE(server_->Listen("127.0.0.1", 0).ok());
     ASSERT_TRUE(!with_metrics || server_->ListenForMetrics("127.0.0.1", 0).ok());
     server_->Start({&backend_}, Incarnation(1));
@@ -202,7 +205,8 @@ class ServerTest : public testing::Test {
   }
 
   AsioExecutor loop_;
-  SystemClock clock_;
+  EventLoop* server_loop_ = &loop_;
+  Clock& clock_ = RealSystem().clock();
   MemoryBackend backend_;
   std::ostringstream lines_;
   Placement placement_{{NodeId(1), NodeId(2), NodeId(3)}, 1};

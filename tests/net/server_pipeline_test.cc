@@ -270,5 +270,39 @@ TEST_F(ServerTest, AnyWayOfCuttingThePipelineGivesTheSameReplies) {
   }
 }
 
+// An event loop that can be told to drop new work, as that of a killed simulated process does.
+struct DroppingLoop : EventLoop {
+  explicit DroppingLoop(EventLoop* loop) : real(loop) {}
+  void Post(Work work) override {
+    if (!drops) real->Post(std::move(work));
+  }
+  TimerId After(Duration delay, Work work) override {
+    return drops ? TimerId() : real->After(delay, std::move(work));
+  }
+  void Cancel(TimerId timer) override { real->Cancel(timer); }
+  void Run() override { real->Run(); }
+  void Stop() override { real->Stop(); }
+  Streams& streams() override { return real->streams(); }
+
+  EventLoop* real;
+  bool drops = false;
+};
+
+TEST_F(ServerTest, AServerCanBeDestroyedWhileItsLoopDropsWork) {
+  DroppingLoop dropping(&loop_);
+  server_loop_ = &dropping;
+  StartServer({}, /*with_metrics=*/true);
+  backend_.hold = true;
+  const auto idle = Connect(), busy = Connect();
+  Wire scrape(&loop_, server_->metrics_port());
+  busy->Send("SET a 1\r\n");
+  scrape.Send("GET /metrics HTTP/1.1\r\n\r\n");
+  EXPECT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == 2; }));
+  Settle();
+  dropping.drops = true;
+  server_.reset();
+  EXPECT_TRUE(RunUntil(loop_, [&] { return idle->closed && busy->closed && scrape.closed; }));
+}
+
 }  // namespace
 }  // namespace paxosstore::net

@@ -27,8 +27,8 @@ class UsersTest : public ServerTest {
 };
 
 TEST(PasswordHashTest, IsSaltedAndRecognised) {
-  const std::string hash = HashPassword("open").value();
-  EXPECT_NE(hash, HashPassword("open").value());
+  const std::string hash = HashPassword(RealSystem(), "open").value();
+  EXPECT_NE(hash, HashPassword(RealSystem(), "open").value());
   EXPECT_EQ(CryptPassword("open", hash), hash);
   EXPECT_NE(CryptPassword("shut", hash), hash);
   EXPECT_NE(CryptPassword(std::string("open\0more", 9), hash), hash);
@@ -127,7 +127,7 @@ TEST(LoginBudgetTest, WorkBeyondTheBurstIsPaidForByABoundedPause) {
 
 // Nodes with an older program know the hashes, and prove it; with that they can do nothing else.
 TEST_F(UsersTest, OtherNodesOnlyBringMessages) {
-  const Users same({With("ann", "sesame"), With("default", "open")});
+  const Users same(&RealSystem(), {With("ann", "sesame"), With("default", "open")});
   auto wire = Connect();
   EXPECT_TRUE(Says(*wire, "AUTH (node) x\r\n", kWrong));
   EXPECT_TRUE(Says(*wire, "AUTH (node) " + same.node_password() + "\r\n", "+OK\r\n"));

@@ -7,6 +7,7 @@
 #include <spdlog/sinks/ostream_sink.h>
 
 #include <array>
+#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
 #include <functional>
 #include <memory>
@@ -17,6 +18,7 @@
 #include "core/messages/message.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/system_random.h"
+#include "net/system/real_system.h"
 #include "net/transport/tcp_network.h"
 #include "tests/net/loop_fixture.h"
 
@@ -31,14 +33,13 @@ inline Frame Query(uint64_t round, std::string object = "k") {
 }
 
 // One shard's transport with a log that can be read and an inbox.
-struct Endpoint {
-  Endpoint(AsioExecutor* loop, uint32_t node, TcpNetworkOptions options = {})
+struct TestNode {
+  TestNode(AsioExecutor* loop, uint32_t node, TcpNetworkOptions options = {})
       : me{kCluster, NodeId(node), ShardId(0), Incarnation(1)},
         log(std::make_shared<spdlog::logger>(
             "test", std::make_shared<spdlog::sinks::ostream_sink_st>(lines))) {
     log->set_level(spdlog::level::debug);
-    network =
-        std::make_unique<TcpNetwork>(&loop->context(), loop, &random, log, std::move(options));
+    network = std::make_unique<TcpNetwork>(&RealSystem(), loop, &random, log, std::move(options));
     network->SetHandler([this](NodeId from, Frame frame) {
       rounds.push_back(std::get<ReadQuery>(static_cast<const Message&>(*frame).body).round);
       senders.push_back(from);
@@ -65,7 +66,7 @@ struct Endpoint {
 // Two nodes that know each other.
 class TransportTest : public testing::Test {
  protected:
-  void Connect(Endpoint& a, Endpoint& b) {
+  void Connect(TestNode& a, TestNode& b) {
     a.Listen();
     b.Listen();
     a.network->Start(a.me, {b.address()});

@@ -25,7 +25,7 @@ namespace paxosstore::net {
 namespace {
 
 TEST_F(TransportTest, MessagesOfOneTurnShareAWriteAndArriveInOrder) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);
   const uint64_t writes_before = a.network->stats().writes;
   for (uint64_t i = 0; i < 1000; ++i) a.network->Send(NodeId(2), Query(i));
@@ -39,8 +39,8 @@ TEST_F(TransportTest, MessagesOfOneTurnShareAWriteAndArriveInOrder) {
 
 TEST_F(TransportTest, NodesAnnounceWhichDataTheyRead) {
   using Formats = std::vector<std::pair<NodeId, uint32_t>>;
-  Endpoint a(&loop_, 1);
-  auto b = std::make_unique<Endpoint>(&loop_, 2);
+  TestNode a(&loop_, 1);
+  auto b = std::make_unique<TestNode>(&loop_, 2);
   b->me.reads_upto = 14;
   Connect(a, *b);
   EXPECT_EQ(a.network->DataFormats(), (Formats{{NodeId(2), 14}}));
@@ -51,7 +51,7 @@ TEST_F(TransportTest, NodesAnnounceWhichDataTheyRead) {
 }
 
 TEST_F(TransportTest, AnOlderProgramGetsNoDefaultObject) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   a.me.reads_upto = kDataFormatOfDefaultObjects;
   b.me.reads_upto = kDataFormatOfDefaultObjects - 1;
   Connect(a, b);
@@ -64,7 +64,7 @@ TEST_F(TransportTest, AnOlderProgramGetsNoDefaultObject) {
 }
 
 TEST_F(TransportTest, NothingIsHandedOverInsideSend) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);
   bool inside = false;
   b.network->SetHandler([&](NodeId, Frame) { EXPECT_FALSE(inside); });
@@ -75,7 +75,7 @@ TEST_F(TransportTest, NothingIsHandedOverInsideSend) {
 }
 
 TEST_F(TransportTest, MessagesToNobodyAreCountedAndDropped) {
-  Endpoint a(&loop_, 1);
+  TestNode a(&loop_, 1);
   a.Listen();
   a.network->Start(a.me, {{NodeId(2), "127.0.0.1", 1}});
   a.network->Send(NodeId(2), Query(1));  // not connected
@@ -85,14 +85,14 @@ TEST_F(TransportTest, MessagesToNobodyAreCountedAndDropped) {
 }
 
 TEST_F(TransportTest, ReconnectsAfterThePeerCameBack) {
-  Endpoint a(&loop_, 1);
-  auto b = std::make_unique<Endpoint>(&loop_, 2);
+  TestNode a(&loop_, 1);
+  auto b = std::make_unique<TestNode>(&loop_, 2);
   Connect(a, *b);
   const uint16_t port = b->network->port();
   b.reset();
   ASSERT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 0; }));
   EXPECT_TRUE(a.Logged("is down: ")) << a.lines.str();
-  Endpoint again(&loop_, 2);
+  TestNode again(&loop_, 2);
   again.me.incarnation = Incarnation(2);
   again.Listen(port);
   again.network->Start(again.me, {a.address()});
@@ -103,7 +103,7 @@ TEST_F(TransportTest, ReconnectsAfterThePeerCameBack) {
 }
 
 TEST_F(TransportTest, ABrokenConnectionIsToldOnce) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   std::vector<NodeId> broken;
   a.network->SetBreakHandler([&](NodeId node) {
     EXPECT_FALSE(a.network->Connected(node));
@@ -117,19 +117,18 @@ TEST_F(TransportTest, ABrokenConnectionIsToldOnce) {
 
 // "silent" is a host of which the name servers say nothing while they do not answer.
 std::atomic<bool> names_are_answered = true;
-Endpoints LookUp(const std::string& host, uint16_t port, std::string* error) {
+absl::StatusOr<std::vector<std::string>> LookUp(const std::string& host) {
   while (host == "silent" && !names_are_answered) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
-  return SystemLookUp("127.0.0.1", port, error);
+  return SystemLookUp("127.0.0.1");
 }
 
 TEST_F(TransportTest, SilentNameServersHoldUpNothingThatIsKnown) {
-  TcpNetworkOptions options;
-  options.outgoing.look_up = LookUp;
-  Endpoint a(&loop_, 1, options), c(&loop_, 3);
-  auto b = std::make_unique<Endpoint>(&loop_, 2);
-  for (Endpoint* each : {&a, b.get(), &c}) each->Listen();
+  loop_.streams().set_look_up(LookUp);
+  TestNode a(&loop_, 1), c(&loop_, 3);
+  auto b = std::make_unique<TestNode>(&loop_, 2);
+  for (TestNode* each : {&a, b.get(), &c}) each->Listen();
   const uint16_t port = b->network->port();
   names_are_answered = false;
   a.network->Start(a.me, {{NodeId(2), "silent", port}, {NodeId(3), "fine", c.network->port()}});
@@ -141,27 +140,26 @@ TEST_F(TransportTest, SilentNameServersHoldUpNothingThatIsKnown) {
   names_are_answered = false;
   b.reset();
   ASSERT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 1; }));
-  Endpoint again(&loop_, 2);
+  TestNode again(&loop_, 2);
   again.Listen(port);
   again.network->Start(again.me, {a.address()});
   EXPECT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 2; })) << a.lines.str();
   names_are_answered = true;
 }
 
-Endpoints TwoAddresses(const std::string&, uint16_t port, std::string*) {
-  return {{boost::asio::ip::make_address("127.0.0.2"), port},
-          {boost::asio::ip::make_address("127.0.0.1"), port}};
+absl::StatusOr<std::vector<std::string>> TwoAddresses(const std::string&) {
+  return std::vector<std::string>{"127.0.0.2", "127.0.0.1"};
 }
 
 TEST_F(TransportTest, TheSecondAddressOfANameIsTriedIfTheFirstIsSilent) {
+  loop_.streams().set_look_up(TwoAddresses);
   TcpNetworkOptions options;
-  options.outgoing.look_up = TwoAddresses;
   options.outgoing.attempt_timeout = Milliseconds(200);
-  Endpoint a(&loop_, 1, options), b(&loop_, 2);
-  for (Endpoint* each : {&a, &b}) each->Listen();
+  TestNode a(&loop_, 1, options), b(&loop_, 2);
+  for (TestNode* each : {&a, &b}) each->Listen();
   const uint16_t port = b.network->port();
   boost::asio::io_context never_run;
-  const boost::asio::ip::tcp::acceptor silent(never_run, TwoAddresses("", port, nullptr)[0]);
+  const tcp::acceptor silent(never_run, {boost::asio::ip::make_address("127.0.0.2"), port});
   a.network->Start(a.me, {{NodeId(2), "both", port}});
   b.network->Start(b.me, {a.address()});
   EXPECT_TRUE(RunUntil(loop_, [&] { return a.network->peers_up() == 1; })) << a.lines.str();
@@ -169,7 +167,7 @@ TEST_F(TransportTest, TheSecondAddressOfANameIsTriedIfTheFirstIsSilent) {
 }
 
 TEST_F(TransportTest, TwoProcessesOfOneNodeAreToldSo) {
-  Endpoint a(&loop_, 1), one(&loop_, 2), other(&loop_, 2);
+  TestNode a(&loop_, 1), one(&loop_, 2), other(&loop_, 2);
   one.me.process = 1;
   other.me.process = 2;
   Connect(a, one);
@@ -182,8 +180,8 @@ TEST_F(TransportTest, TwoProcessesOfOneNodeAreToldSo) {
 }
 
 TEST_F(TransportTest, AProcessAtAnotherAddressWaitsUntilTheConnectedOneIsGone) {
-  Endpoint a(&loop_, 1), other(&loop_, 2);
-  auto one = std::make_unique<Endpoint>(&loop_, 2);
+  TestNode a(&loop_, 1), other(&loop_, 2);
+  auto one = std::make_unique<TestNode>(&loop_, 2);
   one->me.process = 1;
   one->me.place = {"127.0.0.1", 1};
   other.me.process = 2;
@@ -203,10 +201,10 @@ TEST_F(TransportTest, AProcessAtAnotherAddressWaitsUntilTheConnectedOneIsGone) {
 }
 
 TEST_F(TransportTest, TwinsThatEachReachAnotherNodeAreNoticed) {
-  Endpoint a(&loop_, 1), one(&loop_, 2), other(&loop_, 2), c(&loop_, 3);
+  TestNode a(&loop_, 1), one(&loop_, 2), other(&loop_, 2), c(&loop_, 3);
   one.me.place = {"127.0.0.1", 1};
   other.me.place = {"127.0.0.1", 2};
-  for (Endpoint* each : {&a, &one, &other, &c}) each->Listen();
+  for (TestNode* each : {&a, &one, &other, &c}) each->Listen();
   a.network->Start(a.me, {one.address(), c.address()});
   one.network->Start(one.me, {a.address()});
   c.network->Start(c.me, {other.address(), a.address()});
@@ -217,9 +215,9 @@ TEST_F(TransportTest, TwinsThatEachReachAnotherNodeAreNoticed) {
 // Else it would ask one machine, and wait for the answers of the other.
 TEST_F(TransportTest, OfTwoMachinesOfOneNodeItSendsToTheOneThatItHears) {
   for (const bool old_one_first : {false, true}) {
-    Endpoint a(&loop_, 1), replaced(&loop_, 2), heard(&loop_, 2);
+    TestNode a(&loop_, 1), replaced(&loop_, 2), heard(&loop_, 2);
     a.Listen();
-    for (Endpoint* machine : {&replaced, &heard}) {
+    for (TestNode* machine : {&replaced, &heard}) {
       machine->Listen();
       machine->me.process = machine->network->port();
       machine->me.place = {"127.0.0.1", machine->network->port()};
@@ -244,7 +242,7 @@ TEST_F(TransportTest, OfTwoMachinesOfOneNodeItSendsToTheOneThatItHears) {
 TEST_F(TransportTest, QueueTowardsAStuckPeerIsBoundedAndTheNewestAreDropped) {
   TcpNetworkOptions options;
   options.outgoing.queue_bytes_max = 1 << 20;
-  Endpoint a(&loop_, 1, options);
+  TestNode a(&loop_, 1, options);
   a.Listen();
   tcp::acceptor stuck(loop_.context(), tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
   tcp::socket peer(loop_.context());
@@ -269,7 +267,7 @@ TEST_F(TransportTest, DeadPeerIsNoticedByItsSilence) {
   TcpNetworkOptions options;
   options.heartbeat_every = Milliseconds(2);
   options.silent_heartbeats_max = 3;
-  Endpoint a(&loop_, 1, options);
+  TestNode a(&loop_, 1, options);
   a.Listen();
   tcp::acceptor stuck(loop_.context(), tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
   std::vector<tcp::socket> held;
@@ -290,19 +288,19 @@ TEST_F(TransportTest, DeadPeerIsNoticedByItsSilence) {
 TEST_F(TransportTest, AHundredNodesConnectToOneAtOnce) {
   TcpNetworkOptions patient;
   patient.heartbeat_every = Seconds(3600);
-  Endpoint hub(&loop_, 1, patient);
+  TestNode hub(&loop_, 1, patient);
   hub.Listen();
-  std::deque<Endpoint> others;
+  std::deque<TestNode> others;
   std::vector<PeerAddress> addresses;
   for (uint32_t node = 2; node <= 101; ++node) {
-    Endpoint& other = others.emplace_back(&loop_, node, patient);
+    TestNode& other = others.emplace_back(&loop_, node, patient);
     other.Listen();
     other.network->Start(other.me, {hub.address()});
     addresses.push_back(other.address());
   }
   hub.network->Start(hub.me, addresses);
   EXPECT_TRUE(RunUntil(loop_, [&] {
-    return std::ranges::all_of(others, [](Endpoint& one) { return one.network->peers_up() == 1; });
+    return std::ranges::all_of(others, [](TestNode& one) { return one.network->peers_up() == 1; });
   }));
 }
 
@@ -310,7 +308,7 @@ TEST_F(TransportTest, IdleConnectionsStayUpByHeartbeats) {
   TcpNetworkOptions options;
   options.heartbeat_every = Milliseconds(1);
   options.silent_heartbeats_max = 50;
-  Endpoint a(&loop_, 1, options), b(&loop_, 2, options);
+  TestNode a(&loop_, 1, options), b(&loop_, 2, options);
   Connect(a, b);
   const uint64_t reads = a.network->stats().reads;
   ASSERT_TRUE(RunUntil(loop_, [&] { return a.network->stats().reads > reads + 200; }));
@@ -318,7 +316,7 @@ TEST_F(TransportTest, IdleConnectionsStayUpByHeartbeats) {
 }
 
 TEST_F(TransportTest, AnotherClusterIsRefusedWithALogLineAtBothEnds) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   b.me.cluster = kCluster + 1;
   a.Listen();
   b.Listen();
@@ -353,7 +351,7 @@ TEST_F(TransportTest, WrongNodeOrShardIsRefused) {
 }
 
 TEST_F(TransportTest, AnotherProtocolVersionIsLoggedHereAndToldToTheOtherSide) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);
   std::string hello(kFrameHeaderBytes, '\0');
   SealFrame(hello, 0, 9);
@@ -364,7 +362,7 @@ TEST_F(TransportTest, AnotherProtocolVersionIsLoggedHereAndToldToTheOtherSide) {
 }
 
 TEST_F(TransportTest, DamagedBytesEndTheirConnectionAndNothingElse) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);
   FrameWriter writer;
   writer.AddHello({kCluster, NodeId(2), ShardId(0), Incarnation(1), ""});
@@ -389,7 +387,7 @@ TEST_F(TransportTest, DamagedBytesEndTheirConnectionAndNothingElse) {
 }
 
 TEST_F(TransportTest, RandomKnockersAreToldOffAndLogged) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);
   Answer(loop_, a.network->port(), "GET / HTTP/1.1\r\nHost: example.org\r\n\r\n");
   EXPECT_TRUE(a.Logged("bad magic, this is not a frame")) << a.lines.str();
@@ -407,7 +405,7 @@ TEST_F(TransportTest, TheFirstThingSaidIsAHello) {
   TcpNetworkOptions options;
   options.heartbeat_every = Milliseconds(1);
   options.silent_heartbeats_max = 20;
-  Endpoint a(&loop_, 1, options);
+  TestNode a(&loop_, 1, options);
   a.Listen();
   a.network->Start(a.me, {});
   const std::string answer = Answer(loop_, a.network->port(), "");
@@ -424,7 +422,7 @@ TEST_F(TransportTest, TheFirstThingSaidIsAHello) {
 
 // The other end of the connection takes the last file that this process may open.
 TEST_F(TransportTest, ThatNoFileIsLeftIsLoggedOnce) {
-  Endpoint a(&loop_, 1);
+  TestNode a(&loop_, 1);
   a.Listen();
   a.network->Start(a.me, {});
   rlimit usual{};
@@ -445,7 +443,7 @@ TEST_F(TransportTest, ThatNoFileIsLeftIsLoggedOnce) {
 }
 
 TEST_F(TransportTest, PortInUseIsAnErrorThatNamesTheAddress) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   a.Listen();
   const absl::Status status = b.network->Listen("127.0.0.1", a.network->port());
   EXPECT_EQ(status.message(), "cannot listen on 127.0.0.1:" + std::to_string(a.network->port()) +
@@ -455,7 +453,7 @@ TEST_F(TransportTest, PortInUseIsAnErrorThatNamesTheAddress) {
 
 // Its machine was replaced by one with another address, which only it knows itself.
 TEST_F(TransportTest, ANodeThatHasMovedIsFoundWhereItSaysItIs) {
-  Endpoint a(&loop_, 1), b(&loop_, 2), closed(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2), closed(&loop_, 2);
   a.Listen();
   closed.Listen();
   const PeerAddress before = closed.address();
@@ -474,11 +472,11 @@ TEST_F(TransportTest, ANodeThatHasMovedIsFoundWhereItSaysItIs) {
 
 TEST_F(TransportTest, TwoNodesThatHaveMovedFindEachOtherThroughAThird) {
   const TcpNetworkOptions often{{}, Milliseconds(20), 500};
-  Endpoint a(&loop_, 1, often), b(&loop_, 2, often), c(&loop_, 3, often);
-  const auto as_before = [](const Endpoint& moved) {
+  TestNode a(&loop_, 1, often), b(&loop_, 2, often), c(&loop_, 3, often);
+  const auto as_before = [](const TestNode& moved) {
     return PeerAddress{moved.me.self, "127.0.0.1", 1};
   };
-  for (Endpoint* each : {&a, &b, &c}) {
+  for (TestNode* each : {&a, &b, &c}) {
     each->Listen();
     each->me.place = {"127.0.0.1", each->address().port, 7000};
   }
@@ -490,7 +488,7 @@ TEST_F(TransportTest, TwoNodesThatHaveMovedFindEachOtherThroughAThird) {
 }
 
 TEST_F(TransportTest, AConfiguredPlaceGoesBeforeTheOneThatANodeTells) {
-  Endpoint a(&loop_, 1), b(&loop_, 2);
+  TestNode a(&loop_, 1), b(&loop_, 2);
   b.me.place = {"127.0.0.1", 1, 7002};  // only from its own network
   Connect(a, b);
   EXPECT_FALSE(a.Logged("127.0.0.1:1 "));

@@ -55,6 +55,10 @@ TEST(Writer, EveryKindOfEventIsReadAsItWasWritten) {
     scenario.world.store.repair = true;
     scenario.may_fail = {"linearizability"};
     fault.links.loss = {3, 17};
+    if (sim::NeedsWholeNodes(kind)) {
+      scenario.level = sim::Level::kNodes;
+      fault.detail = kind == sim::faults::kProcedure ? "backup" : "wrong secret";
+    }
     scenario.events.push_back(fault);
     const std::string text = WriteScenario(scenario);
     const sim::Scenario read = Parse(text);

@@ -54,9 +54,9 @@ def library_name(path):
     return re.sub(r"^lib|\.a$", "", path.rsplit("/", 1)[-1])
 
 
-def forbidden(libraries, allowed):
-    """{library: names it wants that neither the libraries define nor the list allows}, without empty ones."""
-    ours = set().union(*(defined(library) for library in libraries))
+def forbidden(libraries, allowed, trusted=()):
+    """{library: names it wants that neither `libraries` nor `trusted` define, nor the list allows}, without empty ones."""
+    ours = set().union(*(defined(library) for library in (*libraries, *trusted)))
     found = {}
     for path in libraries:
         name = library_name(path)

@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
-"""usage: symbols_test.py --compiler CXX [--deciding LIB...] [--node PROGRAM] : no library that decides reaches outside the seam.
+"""usage: symbols_test.py --compiler CXX [--deciding LIB...] [--programs LIB...] [--trusted LIB...] [--node PROGRAM]
 
---deciding are the static libraries of core/ and storage/ (but storage/posix), --node is the production binary.
+Checks that no library that decides reaches outside the seam.
+
+--deciding are the static libraries of core/ and storage/ (but storage/posix). --programs are the other libraries of the node
+and of paxosctl (but the adapters), which may also use --trusted. --node is the production binary.
 """
 
 import argparse
@@ -18,8 +21,9 @@ sys.path.insert(0, HERE)
 
 import symbols  # noqa: E402
 
-ARGS = argparse.Namespace(compiler="g++", deciding=[], node=None)
+ARGS = argparse.Namespace(compiler="g++", deciding=[], programs=[], trusted=[], node=None)
 ALLOWED = symbols.read_allowed(os.path.join(HERE, "allowed_symbols.txt"))
+ALLOWED_IN_PROGRAMS = ALLOWED + symbols.read_allowed(os.path.join(HERE, "allowed_symbols_of_programs.txt"))
 
 # Each reaches outside in a way that a rule about names may miss. (The name that must be reported, the program.)
 OFFENDERS = [
@@ -30,6 +34,8 @@ OFFENDERS = [
     ("pthread_mutex_lock", "#include <mutex>\nstd::mutex m;\nvoid f() { std::lock_guard lock(m); }"),
     ("open", "#include <fcntl.h>\nint f(const char* name) { return open(name, O_RDONLY); }"),
     ("socket", "#include <sys/socket.h>\nint f() { return socket(AF_INET, SOCK_STREAM, 0); }"),
+    ("pthread_create", "#include <pthread.h>\nvoid f(void* (*g)(void*)) { pthread_t t; pthread_create(&t, nullptr, g, nullptr); }"),
+    ("std::basic_filebuf<char, std::char_traits<char> >::close()", "#include <fstream>\nvoid f(std::filebuf& b) { b.close(); }"),
     ("rand", "#include <cstdlib>\nint f() { return std::rand(); }"),
     ("std::cout", "#include <iostream>\nvoid f() { std::cout << 1; }"),
     ("paxosstore::net::Connect()", "namespace paxosstore::net { void Connect(); }\nvoid f() { paxosstore::net::Connect(); }"),
@@ -47,11 +53,17 @@ class SymbolsTest(unittest.TestCase):
         subprocess.run(["ar", "rc", lib, source + ".o"], check=True)
         return lib
 
+    def assert_none(self, found, list_name):
+        listing = "\n".join(f"{library} wants {name}" for library, names in found.items() for name in names)
+        self.assertEqual(listing, "", f"\nGo through core/runtime, or, if it only computes, add it to tests/seam/{list_name}")
+
     def test_whatever_reaches_outside_is_reported(self):
         for name, program in OFFENDERS:
             with self.subTest(name=name):
                 library = self.library_of("core_bad", program)
                 self.assertIn(name, symbols.forbidden([library], ALLOWED).get("core_bad", []))
+                if name != "pthread_mutex_lock":
+                    self.assertIn(name, symbols.forbidden([library], ALLOWED_IN_PROGRAMS).get("core_bad", []))
 
     def test_what_another_of_the_libraries_defines_is_no_offence(self):
         user = self.library_of("core_user", "namespace paxosstore { int Two(); }\nint f() { return paxosstore::Two(); }")
@@ -67,9 +79,13 @@ class SymbolsTest(unittest.TestCase):
     def test_the_libraries_that_decide_reach_nothing_outside_the_seam(self):
         if not ARGS.deciding:
             self.skipTest("no libraries given")
-        found = symbols.forbidden(ARGS.deciding, ALLOWED)
-        listing = "\n".join(f"{library} wants {name}" for library, names in found.items() for name in names)
-        self.assertEqual(listing, "", "\nGo through core/runtime, or, if it only computes, add it to tests/seam/allowed_symbols.txt")
+        self.assert_none(symbols.forbidden(ARGS.deciding, ALLOWED), "allowed_symbols.txt")
+
+    def test_the_node_and_paxosctl_reach_outside_only_through_the_adapters(self):
+        if not ARGS.programs:
+            self.skipTest("no libraries given")
+        found = symbols.forbidden(ARGS.programs, ALLOWED_IN_PROGRAMS, ARGS.deciding + ARGS.trusted)
+        self.assert_none(found, "allowed_symbols_of_programs.txt")
 
     def test_the_node_holds_neither_the_simulator_nor_what_only_that_switches_on(self):
         if not ARGS.node:
@@ -83,7 +99,8 @@ class SymbolsTest(unittest.TestCase):
 if __name__ == "__main__":
     parser = argparse.ArgumentParser()
     parser.add_argument("--compiler", default=ARGS.compiler)
-    parser.add_argument("--deciding", nargs="*", default=[])
+    for libraries in ("--deciding", "--programs", "--trusted"):
+        parser.add_argument(libraries, nargs="*", default=[])
     parser.add_argument("--node")
     ARGS = parser.parse_args()
     unittest.main(argv=sys.argv[:1])

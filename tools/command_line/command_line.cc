@@ -2,7 +2,10 @@
 
 #include <CLI/CLI.hpp>
 #include <charconv>
+#include <sstream>
 #include <utility>
+
+#include "core/runtime/system.h"
 
 namespace paxosstore {
 namespace {
@@ -165,30 +168,40 @@ void CommandLine::Prints(const std::string& name, const std::string& text,
   parsed_->app.add_flag_callback(name, print, help);
 }
 
-std::optional<int> CommandLine::Parse(int argc, const char* const* argv) {
+std::optional<int> CommandLine::Parse(Console& console, const std::vector<std::string>& arguments) {
+  CLI::App& app = parsed_->app;
+  std::ostringstream output, errors;
+  int code = 0;
   try {
-    parsed_->app.parse(argc, argv);
+    app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
     return std::nullopt;
   } catch (const CLI::ParseError& error) {
-    const std::vector<std::string> unknown = parsed_->app.remaining();
-    if (error.get_name() == "RequiredError" && parsed_->app.get_require_subcommand_min() > 0 &&
-        !unknown.empty() && parsed_->app.get_subcommands().empty()) {
-      return Refuse(unknown.front(), "there is no such command");
+    const std::vector<std::string> unknown = app.remaining();
+    if (error.get_name() == "RequiredError" && app.get_require_subcommand_min() > 0 &&
+        !unknown.empty() && app.get_subcommands().empty()) {
+      code = app.exit(CLI::ValidationError(unknown.front(), "there is no such command"), output,
+                      errors);
+    } else {
+      code = app.exit(error, output, errors);
     }
-    return parsed_->app.exit(error) == 0 ? 0 : kBadUsage;
   }
+  console.Print(output.str());
+  console.PrintError(errors.str());
+  return code == 0 ? 0 : kBadUsage;
 }
 
-int CommandLine::Run(int argc, const char* const* argv) {
-  if (const std::optional<int> code = Parse(argc, argv)) return *code;
+int CommandLine::Run(Console& console, const std::vector<std::string>& arguments) {
+  if (const std::optional<int> code = Parse(console, arguments)) return *code;
   for (const auto& [app, work] : parsed_->work) {
     if (app->parsed()) return work();
   }
   return kBadUsage;
 }
 
-int CommandLine::Refuse(const std::string& argument, const std::string& why) {
-  parsed_->app.exit(CLI::ValidationError(argument, why));
+int CommandLine::Refuse(Console& console, const std::string& argument, const std::string& why) {
+  std::ostringstream text;
+  parsed_->app.exit(CLI::ValidationError(argument, why), text, text);
+  console.PrintError(text.str());
   return kBadUsage;
 }
 

@@ -22,6 +22,8 @@ class Option;
 
 namespace paxosstore {
 
+class Console;
+
 // A handle to one argument of a command. Each method sets a property of the argument and returns
 // the handle, so that calls can be chained.
 class Argument {
@@ -124,12 +126,19 @@ class CommandLine : public CliCommand {
   void Version(const std::string& text);
   // Adds a flag that prints `text` and ends the program, even if required flags are missing.
   void Prints(const std::string& name, const std::string& text, const std::string& help);
-  // Parses the arguments. Returns nullopt if the program should continue. Otherwise returns its
-  // exit code: 0 after --help and --version, and kBadUsage after an error.
-  std::optional<int> Parse(int argc, const char* const* argv);
+  // Parses `arguments`, which do not include the program's name, and prints help and errors to
+  // `console`. Returns nullopt if the program should continue. Otherwise returns its exit code: 0
+  // after --help and --version, and kBadUsage after an error.
+  std::optional<int> Parse(Console& console, const std::vector<std::string>& arguments);
   // Parses the arguments, runs the command that they select, and returns the program's exit code.
-  int Run(int argc, const char* const* argv);
+  int Run(Console& console, const std::vector<std::string>& arguments);
   // Prints that `argument` is invalid because of `why`, as Parse would, and returns kBadUsage.
+  int Refuse(Console& console, const std::string& argument, const std::string& why);
+
+  // These forms are for programs that have no System. They take the arguments of main, and print to
+  // the standard streams.
+  std::optional<int> Parse(int argc, const char* const* argv);
+  int Run(int argc, const char* const* argv);
   int Refuse(const std::string& argument, const std::string& why);
 
  private:

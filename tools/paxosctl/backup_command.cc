@@ -1,11 +1,11 @@
 // paxosctl backup: reads all objects of a running cluster through quorums, and writes them to a
 // file.
-#include <cstdio>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include "absl/strings/str_format.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
 #include "net/admin/backup_file.h"
@@ -66,10 +66,11 @@ absl::StatusOr<BackupObject> ReadLargeObject(StoreClient& store, const std::stri
   return object;
 }
 
-absl::StatusOr<int> Backup(const BackupFlags& flags) {
-  ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(flags));
-  ASSIGN_OR_RETURN(const std::unique_ptr<BackupWriter> file, BackupWriter::Create(flags.file));
-  StoreClient store(options);
+absl::StatusOr<int> Backup(System& system, const BackupFlags& flags) {
+  ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(system, flags));
+  ASSIGN_OR_RETURN(const std::unique_ptr<BackupWriter> file,
+                   BackupWriter::Create(system, flags.file));
+  StoreClient store(system, options);
   int code = kSound;
   uint64_t objects = 0;
   std::string cursor = "0";
@@ -84,29 +85,29 @@ absl::StatusOr<int> Backup(const BackupFlags& flags) {
       }
       if (object.missing) {
         code = kDamaged;
-        absl::FPrintF(
-            stderr,
+        PrintError(
+            system,
             "paxosctl: %s: is missing: it is too large for a single read, and kept changing\n",
             Printable(object.name));
       }
       if (object.missing || !object.batches.empty()) RETURN_IF_ERROR(file->Add(object));
       if (!object.batches.empty()) ++objects;
     }
-  } while (cursor != "0");
+  } while (cursor != "0" && !PLANTED_BUG(kBackupReadsOnePage));
   ASSIGN_OR_RETURN(const uint64_t checksum, file->Finish());
-  absl::PrintF("%s: %u objects, checksum %016x\n", flags.file, objects, checksum);
+  Print(system, "%s: %u objects, checksum %016x\n", flags.file, objects, checksum);
   return code;
 }
 
 }  // namespace
 
-void AddBackup(const CliCommand& paxosctl) {
+void AddBackup(System& system, const CliCommand& paxosctl) {
   const auto flags = std::make_shared<BackupFlags>();
   const CliCommand command =
       paxosctl.Add("backup", "Writes all keys of a running cluster to a file");
   AddBackupFlags(command, flags.get());
   command.Footer(kBackupFooter);
-  command.Runs([flags] { return ExitCode(Backup(*flags)); });
+  command.Runs([&system, flags] { return ExitCode(system, Backup(system, *flags)); });
 }
 
 }  // namespace paxosstore::admin

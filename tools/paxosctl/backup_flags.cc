@@ -15,8 +15,8 @@ void AddBackupFlags(const CliCommand& command, BackupFlags* flags) {
                  "Seconds to wait for a reply before trying another node", 1, 86'400);
 }
 
-absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags) {
-  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(flags.address));
+absl::StatusOr<StoreClientOptions> ClientOptionsFor(System& system, const BackupFlags& flags) {
+  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(system, flags.address));
   StoreClientOptions options;
   const size_t colon = flags.address.rfind(':');  // ClusterView::At has validated the address.
   options.nodes.push_back({flags.address.substr(0, colon),
@@ -25,7 +25,7 @@ absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags) {
     const NodeConfig::Node node = view.Where(id);
     if (id != view.self()) options.nodes.push_back({node.host, node.resp_port});
   }
-  if (const char* password = std::getenv("REDISCLI_AUTH")) options.password = password;
+  options.password = NodePassword(system).value_or("");
   options.timeout = Seconds(flags.timeout_s);
   options.attempts_max = 100;
   options.pause = Milliseconds(100);

@@ -21,7 +21,7 @@ void AddBackupFlags(const CliCommand& command, BackupFlags* flags);
 
 // Returns the options for a client that tries the node at flags.address first, and then all other
 // nodes that this node knows. Fails if the address is invalid or that node cannot be queried.
-absl::StatusOr<StoreClientOptions> ClientOptionsFor(const BackupFlags& flags);
+absl::StatusOr<StoreClientOptions> ClientOptionsFor(System& system, const BackupFlags& flags);
 
 }  // namespace paxosstore::admin
 

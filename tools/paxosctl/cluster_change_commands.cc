@@ -1,7 +1,5 @@
 // paxosctl cluster status, add, remove, move-slots and rebalance.
 #include <algorithm>
-#include <chrono>
-#include <cstdio>
 #include <memory>
 #include <optional>
 #include <set>
@@ -66,9 +64,9 @@ std::string ShortSlots(const SlotSet& slots) {
              : absl::StrFormat("%s and %d more ranges", ToString(slots.ranges().front()), more);
 }
 
-int PrintStatus(const Survey& survey) {
+int PrintStatus(System& system, const Survey& survey) {
   const Layout layout = LayoutOf(survey);
-  absl::PrintF("cluster '%s'\n", survey.first().cluster());
+  Print(system, "cluster '%s'\n", survey.first().cluster());
   TextTable nodes({"node", "zone", "address", "slots", "objects", "state"});
   bool complete = true;
   for (const NodeId id : survey.Members()) {
@@ -93,56 +91,56 @@ int PrintStatus(const Survey& survey) {
   for (size_t i = 0; i < layout.parts.size(); ++i)
     groups.Add(
         {std::to_string(i), ListOf(layout.parts[i].nodes), ShortSlots(layout.parts[i].slots)});
-  absl::PrintF("%s%s", nodes.Text(), layout.parts.size() > 1 ? "\n" + groups.Text() : "");
-  if (!layout.leaving.empty()) absl::PrintF("removed: %s\n", ListOf(layout.leaving));
+  Print(system, "%s%s", nodes.Text(), layout.parts.size() > 1 ? "\n" + groups.Text() : "");
+  if (!layout.leaving.empty()) Print(system, "removed: %s\n", ListOf(layout.leaving));
   if (IsOnItsWay(survey, layout)) {
-    absl::PrintF(
-        "A change is in progress or was interrupted. If it was interrupted, run its command "
-        "again.\n");
+    Print(system,
+          "A change is in progress or was interrupted. If it was interrupted, run its command "
+          "again.\n");
     return kUnfinished;
   }
   if (std::ranges::any_of(layout.parts, [](const auto& part) { return part.nodes.size() == 4; }))
-    absl::PrintF("Four members survive one failure, as three do. Five survive two.\n");
+    Print(system, "Four members survive one failure, as three do. Five survive two.\n");
   return complete ? kSound : kUnfinished;
 }
 
 // --- changes
 
-absl::StatusOr<int> CarryOut(const ChangeOrder& order, const Layout& target, Survey* survey) {
+absl::StatusOr<int> CarryOut(System& system, const ChangeOrder& order, const Layout& target,
+                             Survey* survey) {
   const std::vector<Layout::Difference> ways = target.DifferencesOf(survey->shards()[0].Groups());
   for (const Layout::Difference& way : ways) {
-    absl::PrintF("slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
-                 ListOf(way.wanted));
+    Print(system, "slots %s: nodes %s -> %s\n", ShortSlots(way.slots), ListOf(way.now),
+          ListOf(way.wanted));
   }
-  if (ways.empty()) absl::PrintF("No slots need to move.\n");
+  if (ways.empty()) Print(system, "No slots need to move.\n");
   if (order.dry_run) return kSound;
-  std::fflush(stdout);
   const auto has_initial_layout = [survey] {
     return std::ranges::all_of(
         survey->shards(), [](const ShardView& shard) { return !shard.configuration.changed(); });
   };
   const bool had_initial_layout = has_initial_layout();
-  RETURN_IF_ERROR(MoveTo(target, std::chrono::seconds(order.timeout_s), survey));
-  PrintStatus(*survey);
+  RETURN_IF_ERROR(MoveTo(target, Seconds(order.timeout_s), survey));
+  PrintStatus(system, *survey);
   if (had_initial_layout && !has_initial_layout()) {
-    absl::PrintF(
-        "Now set `joins: true` in the configuration files of the initial members; no restart is "
-        "needed.\n"
-        "Otherwise they would bootstrap a new cluster if all were started with empty data "
-        "directories.\n");
+    Print(system,
+          "Now set `joins: true` in the configuration files of the initial members; no restart is "
+          "needed.\n"
+          "Otherwise they would bootstrap a new cluster if all were started with empty data "
+          "directories.\n");
   }
   return kSound;
 }
 
 // Resolves `word`, which is the id of a member or the address of any node, and adds the node to
 // `survey`. Two clusters can have the same name, so a new node must also be connected to a member.
-absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
+absl::StatusOr<NodeId> Meet(System& system, const std::string& word, Survey* survey) {
   if (uint32_t id = 0; absl::SimpleAtoi(word, &id)) {
     if (survey->Members().contains(NodeId(id))) return NodeId(id);
     return absl::FailedPreconditionError("node " + word +
                                          " holds no slots: specify it by its address, host:port");
   }
-  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(word));
+  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(system, word));
   const NodeConfig::Node node = view.Where(view.self());
   const bool is_member = survey->Members().contains(node.id);
   if (view.cluster() != survey->first().cluster() ||
@@ -151,12 +149,12 @@ absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
     return absl::FailedPreconditionError(
         word + ": belongs to another cluster, or another member has its id");
   }
-  const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+  const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(system, node.host, node.resp_port);
   if (!info.ok() || info->Number("peers_up") == 0)
     return absl::UnavailableError(AddressOf(node) +
                                   ": is not connected to any member; see its log");
   const NodeConfig::Node member = survey->first().Where(survey->first().self());
-  const absl::StatusOr<NodeInfo> of_member = NodeInfo::Ask(member.host, member.resp_port);
+  const absl::StatusOr<NodeInfo> of_member = NodeInfo::Ask(system, member.host, member.resp_port);
   if (!is_member && of_member.ok() &&
       info->Number("newest_data_format") < of_member->Number("data_format")) {
     return absl::FailedPreconditionError(word + ": its version does not read data format " +
@@ -167,10 +165,11 @@ absl::StatusOr<NodeId> Meet(const std::string& word, Survey* survey) {
 }
 
 // Resolves the nodes of `order` and adds them to the zones of `layout`.
-absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* survey, Layout* layout) {
+absl::StatusOr<std::set<NodeId>> MeetAll(System& system, const ChangeOrder& order, Survey* survey,
+                                         Layout* layout) {
   std::set<NodeId> nodes;
   for (const std::string& word : order.nodes) {
-    ASSIGN_OR_RETURN(const NodeId node, Meet(word, survey));
+    ASSIGN_OR_RETURN(const NodeId node, Meet(system, word, survey));
     nodes.insert(node);
   }
   *layout = LayoutOf(*survey);
@@ -178,16 +177,16 @@ absl::StatusOr<std::set<NodeId>> MeetAll(const ChangeOrder& order, Survey* surve
   return nodes;
 }
 
-absl::StatusOr<int> AddNodes(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
+absl::StatusOr<int> AddNodes(System& system, const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(Survey survey, Survey::From(system, order.address));
   Layout layout;
-  ASSIGN_OR_RETURN(const std::set<NodeId> joining, MeetAll(order, &survey, &layout));
+  ASSIGN_OR_RETURN(const std::set<NodeId> joining, MeetAll(system, order, &survey, &layout));
   RETURN_IF_ERROR(layout.Balance(joining));
-  return CarryOut(order, layout, &survey);
+  return CarryOut(system, order, layout, &survey);
 }
 
-absl::StatusOr<int> RemoveNodes(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
+absl::StatusOr<int> RemoveNodes(System& system, const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(Survey survey, Survey::From(system, order.address));
   Layout layout = LayoutOf(survey);
   for (const uint32_t id : order.ids) {
     const NodeId node(id);
@@ -198,7 +197,7 @@ absl::StatusOr<int> RemoveNodes(const ChangeOrder& order) {
     layout.leaving.insert(node);
   }
   RETURN_IF_ERROR(layout.Balance());
-  return CarryOut(order, layout, &survey);
+  return CarryOut(system, order, layout, &survey);
 }
 
 absl::StatusOr<SlotSet> SlotsToMove(const ChangeOrder& order, const Layout& layout) {
@@ -217,28 +216,28 @@ absl::StatusOr<SlotSet> SlotsToMove(const ChangeOrder& order, const Layout& layo
   return *slots;
 }
 
-absl::StatusOr<int> MoveSlots(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(Survey survey, Survey::From(order.address));
+absl::StatusOr<int> MoveSlots(System& system, const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(Survey survey, Survey::From(system, order.address));
   ASSIGN_OR_RETURN(const SlotSet slots, SlotsToMove(order, LayoutOf(survey)));
   Layout layout;
-  ASSIGN_OR_RETURN(const std::set<NodeId> nodes, MeetAll(order, &survey, &layout));
+  ASSIGN_OR_RETURN(const std::set<NodeId> nodes, MeetAll(system, order, &survey, &layout));
   RETURN_IF_ERROR(layout.Move(slots, nodes));
   if (!order.groups.empty())
-    absl::PrintF("To repeat this move, use --slots %s: groups are renumbered.\n", ToString(slots));
-  return CarryOut(order, layout, &survey);
+    Print(system, "To repeat this move, use --slots %s: groups are renumbered.\n", ToString(slots));
+  return CarryOut(system, order, layout, &survey);
 }
 
-absl::StatusOr<int> ShowStatus(const ChangeOrder& order) {
-  ASSIGN_OR_RETURN(const Survey survey, Survey::From(order.address));
-  return PrintStatus(survey);
+absl::StatusOr<int> ShowStatus(System& system, const ChangeOrder& order) {
+  ASSIGN_OR_RETURN(const Survey survey, Survey::From(system, order.address));
+  return PrintStatus(system, survey);
 }
 
-int ExitCodeOfChange(const absl::StatusOr<int>& ended) {
-  const int code = ExitCode(ended);
+int ExitCodeOfChange(System& system, const absl::StatusOr<int>& ended) {
+  const int code = ExitCode(system, ended);
   if (absl::IsDeadlineExceeded(ended.status()) || absl::IsAborted(ended.status())) {
-    std::fprintf(stderr,
-                 "The change is not finished, and may still take effect. Run the same command to "
-                 "resume it.\n");
+    PrintError(system,
+               "The change is not finished, and may still take effect. Run the same command to "
+               "resume it.\n");
     return kUnfinished;
   }
   return absl::IsUnavailable(ended.status()) ? kUnfinished : code;
@@ -246,10 +245,10 @@ int ExitCodeOfChange(const absl::StatusOr<int>& ended) {
 
 }  // namespace
 
-void AddClusterChanges(const CliCommand& cluster) {
+void AddClusterChanges(System& system, const CliCommand& cluster) {
   const auto order = std::make_shared<ChangeOrder>();
   const auto add = [&](const char* name, const char* about,
-                       absl::StatusOr<int> (*run)(const ChangeOrder&)) {
+                       absl::StatusOr<int> (*run)(System&, const ChangeOrder&)) {
     const CliCommand command = cluster.Add(name, about);
     command.Text("ADDRESS", &order->address, "The client address of any member, as host:port")
         .Required();
@@ -258,7 +257,7 @@ void AddClusterChanges(const CliCommand& cluster) {
                      "Give up after this many seconds without progress", 1);
       command.Flag("--dry-run", &order->dry_run, "Only show what would move");
     }
-    command.Runs([order, run] { return ExitCodeOfChange(run(*order)); });
+    command.Runs([&system, order, run] { return ExitCodeOfChange(system, run(system, *order)); });
     return command;
   };
   add("add",

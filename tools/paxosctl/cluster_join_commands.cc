@@ -1,7 +1,6 @@
 // paxosctl cluster token, join and replace: create the files that a new machine needs.
 #include <google/protobuf/text_format.h>
 
-#include <filesystem>
 #include <memory>
 #include <optional>
 #include <set>
@@ -9,12 +8,14 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
+#include "core/runtime/files.h"
 #include "net/admin/cluster_view.h"
 #include "net/admin/join_token.h"
 #include "net/node/config.pb.h"
 #include "net/node/secret_file.h"
 #include "net/node/settings/text_file.h"
 #include "tools/paxosctl/commands.h"
+#include "tools/paxosctl/output.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -26,23 +27,24 @@ struct NewMachine {
   std::optional<uint16_t> peer_port, resp_port, metrics_port;
 };
 
-absl::StatusOr<int> WriteToken(const std::string& file, std::optional<uint32_t> node,
-                               const std::string& out) {
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadConfig(file, node));
-  ASSIGN_OR_RETURN(const net::ClusterSecret secret, LoadSecret(config));
-  ASSIGN_OR_RETURN(const std::string text, settings::ReadText(file));
+absl::StatusOr<int> WriteToken(System& system, const std::string& file,
+                               std::optional<uint32_t> node, const std::string& out) {
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadConfig(system, file, node));
+  ASSIGN_OR_RETURN(const net::ClusterSecret secret, LoadSecret(system, config));
+  ASSIGN_OR_RETURN(const std::string text, ReadWholeFile(system.files(), file));
   config::Config message;
   google::protobuf::TextFormat::ParseFromString(text, &message);
   message.set_self(config.self.value());
   JoinToken token{settings::WriteLines(message), secret.accepts_unproven ? "unproven\n" : ""};
   for (const std::string& key : secret.keys) token.secret += key + "\n";
-  RETURN_IF_ERROR(WriteNewPrivateFile(out, ToLine(token) + "\n"));
-  absl::PrintF("%s: created. Copy it to the new machine, for paxosctl cluster join or replace.\n",
-               out);
+  RETURN_IF_ERROR(WriteNewPrivateFile(system, out, ToLine(token) + "\n"));
+  Print(system, "%s: created. Copy it to the new machine, for paxosctl cluster join or replace.\n",
+        out);
   return kSound;
 }
 
-absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, const Survey& survey) {
+absl::Status CheckPlace(System& system, const NewMachine& machine, const NodeConfig& model,
+                        const Survey& survey) {
   const NodeId id(machine.id);
   const auto refuse = [id](const std::string& why) {
     return absl::FailedPreconditionError("--node: node " + ToString(id) + " " + why);
@@ -59,13 +61,13 @@ absl::Status CheckPlace(const NewMachine& machine, const NodeConfig& model, cons
     const NodeConfig::Node& node = survey[id].node;
     if (!machine.replaces)
       return refuse("is already a member: choose another id, or use paxosctl cluster replace");
-    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(system, node.host, node.resp_port);
     const bool lives = info.ok() && info->Number("node_id") == machine.id;
     return lives ? refuse("still answers at " + AddressOf(node) + ": stop it permanently first")
                  : absl::OkStatus();
   }
   if (const NodeConfig::Node idle = survey.first().Where(id);
-      !idle.host.empty() && ClusterView::At(idle).ok()) {
+      !idle.host.empty() && ClusterView::At(system, idle).ok()) {
     return refuse("holds no slots, but still answers at " + AddressOf(idle) +
                   ": stop it permanently first");
   }
@@ -115,11 +117,11 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
 }
 
 // Writes the secret file. It may already exist, because nodes on one machine may share it.
-absl::Status WriteSecret(const NodeConfig& config, const std::string& secret) {
-  const std::string path = std::filesystem::path(config.file).parent_path() / kSecretFileName;
-  if (secret.empty()) return LoadSecret(config).status();
-  if (!std::filesystem::exists(path)) return WriteNewPrivateFile(path, secret);
-  ASSIGN_OR_RETURN(const net::ClusterSecret there, LoadSecret(config));
+absl::Status WriteSecret(System& system, const NodeConfig& config, const std::string& secret) {
+  const std::string path = config.file.substr(0, config.file.rfind('/') + 1) + kSecretFileName;
+  if (secret.empty()) return LoadSecret(system, config).status();
+  if (!system.files().Stat(path).ok()) return WriteNewPrivateFile(system, path, secret);
+  ASSIGN_OR_RETURN(const net::ClusterSecret there, LoadSecret(system, config));
   for (const std::string& key : there.keys) {
     if (secret.find(key) != std::string::npos) return absl::OkStatus();
   }
@@ -127,33 +129,33 @@ absl::Status WriteSecret(const NodeConfig& config, const std::string& secret) {
                                   ": contains a different secret than the token; move it away");
 }
 
-absl::StatusOr<int> WriteFiles(const NewMachine& machine) {
-  ASSIGN_OR_RETURN(const std::string line, settings::ReadText(machine.token_file));
+absl::StatusOr<int> WriteFiles(System& system, const NewMachine& machine) {
+  ASSIGN_OR_RETURN(const std::string line, ReadWholeFile(system.files(), machine.token_file));
   const absl::StatusOr<JoinToken> token = ParseJoinToken(line);
   if (!token.ok()) {
     return absl::InvalidArgumentError(machine.token_file + ": " +
                                       std::string(token.status().message()));
   }
   ASSIGN_OR_RETURN(const NodeConfig model,
-                   ParseConfig(token->config, machine.token_file, std::nullopt));
-  ASSIGN_OR_RETURN(const Survey survey, Survey::From(machine.address));
-  RETURN_IF_ERROR(CheckPlace(machine, model, survey));
+                   ParseConfig(system, token->config, machine.token_file, std::nullopt));
+  ASSIGN_OR_RETURN(const Survey survey, Survey::From(system, machine.address));
+  RETURN_IF_ERROR(CheckPlace(system, machine, model, survey));
   const std::string text = ConfigOf(machine, model, token->config, survey);
-  ASSIGN_OR_RETURN(const NodeConfig config, ParseConfig(text, machine.out, std::nullopt));
-  RETURN_IF_ERROR(WriteSecret(config, token->secret));
-  RETURN_IF_ERROR(WriteNewPrivateFile(machine.out, text));
-  absl::PrintF("%s: made. Next:\n  paxosstored --config %s\n", machine.out,
-               ShellQuoted(machine.out));
+  ASSIGN_OR_RETURN(const NodeConfig config, ParseConfig(system, text, machine.out, std::nullopt));
+  RETURN_IF_ERROR(WriteSecret(system, config, token->secret));
+  RETURN_IF_ERROR(WriteNewPrivateFile(system, machine.out, text));
+  Print(system, "%s: made. Next:\n  paxosstored --config %s\n", machine.out,
+        ShellQuoted(machine.out));
   if (machine.replaces) {
-    absl::PrintF("  paxosctl health %s    # until the cluster is healthy\n",
-                 ShellQuoted(machine.out));
+    Print(system, "  paxosctl health %s    # until the cluster is healthy\n",
+          ShellQuoted(machine.out));
   } else {
-    absl::PrintF("  paxosctl cluster add %s %s\n", machine.address, AddressOf(config.Self()));
+    Print(system, "  paxosctl cluster add %s %s\n", machine.address, AddressOf(config.Self()));
   }
   return kSound;
 }
 
-void AddNewMachine(const CliCommand& command, bool replaces) {
+void AddNewMachine(System& system, const CliCommand& command, bool replaces) {
   const auto machine = std::make_shared<NewMachine>();
   machine->replaces = replaces;
   command.Text("ADDRESS", &machine->address, "The client address of any member, as host:port")
@@ -180,12 +182,12 @@ void AddNewMachine(const CliCommand& command, bool replaces) {
   command.Number("--peer-port", &machine->peer_port, "The port for the other nodes" + usual, 1);
   command.Number("--resp-port", &machine->resp_port, "For clients" + usual, 1);
   command.Number("--metrics-port", &machine->metrics_port, "For Prometheus, 0: none" + usual);
-  command.Runs([machine] { return ExitCode(WriteFiles(*machine)); });
+  command.Runs([&system, machine] { return ExitCode(system, WriteFiles(system, *machine)); });
 }
 
 }  // namespace
 
-void AddClusterJoin(const CliCommand& cluster) {
+void AddClusterJoin(System& system, const CliCommand& cluster) {
   const auto file = std::make_shared<std::string>(), out = std::make_shared<std::string>();
   const auto node = std::make_shared<std::optional<uint32_t>>();
   const CliCommand token = cluster.Add(
@@ -195,10 +197,14 @@ void AddClusterJoin(const CliCommand& cluster) {
   token.Text("--out", out.get(), "The file to create; only its owner can read it")
       .Named("FILE")
       .Required();
-  token.Runs([file, node, out] { return ExitCode(WriteToken(*file, *node, *out)); });
-  AddNewMachine(cluster.Add("join", "Writes the files of a new node, which can then be added"),
+  token.Runs([&system, file, node, out] {
+    return ExitCode(system, WriteToken(system, *file, *node, *out));
+  });
+  AddNewMachine(system,
+                cluster.Add("join", "Writes the files of a new node, which can then be added"),
                 false);
-  AddNewMachine(cluster.Add("replace", "Writes the files of a machine that replaces a dead node"),
+  AddNewMachine(system,
+                cluster.Add("replace", "Writes the files of a machine that replaces a dead node"),
                 true);
 }
 

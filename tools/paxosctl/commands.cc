@@ -1,38 +1,26 @@
 #include "tools/paxosctl/commands.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cstdio>
-#include <iostream>
+#include <memory>
 
-#include "absl/strings/str_format.h"
 #include "net/admin/data_directory.h"
-#include "net/admin/read_only_disk.h"
+#include "tools/paxosctl/output.h"
 
 namespace paxosstore::admin {
-namespace {
 
-int Refuse(const absl::Status& why) {
-  std::fflush(stdout);
-  std::fprintf(stderr, "paxosctl: %s\n", std::string(why.message()).c_str());
+int ExitCode(System& system, const absl::StatusOr<int>& code) {
+  if (code.ok()) return *code;
+  PrintError(system, "paxosctl: %s\n", code.status().message());
   return kUnreadable;
 }
 
-}  // namespace
-
-int ExitCode(const absl::StatusOr<int>& code) { return code.ok() ? *code : Refuse(code.status()); }
-
-bool SomebodyAgrees() {
-  if (isatty(STDIN_FILENO) == 0) {
-    std::fprintf(stderr, "paxosctl: cannot ask for confirmation without a terminal; use --yes\n");
+bool SomebodyAgrees(System& system) {
+  if (!system.console().IsTerminal(Console::Channel::kInput)) {
+    PrintError(system, "paxosctl: cannot ask for confirmation without a terminal; use --yes\n");
     return false;
   }
-  absl::PrintF("Go on? (yes/no) ");
-  std::fflush(stdout);
-  std::string answer;
-  std::getline(std::cin, answer);
-  return answer == "yes";
+  Print(system, "Go on? (yes/no) ");
+  return system.console().ReadLine(/*secret=*/false) == "yes";
 }
 
 void AddFlags(const CliCommand& command, Flags* flags) {
@@ -43,22 +31,18 @@ void AddFlags(const CliCommand& command, Flags* flags) {
   command.Flag("--json", &flags->json, "Print JSON, one object per line");
 }
 
-int ForEachShard(const Flags& flags,
+int ForEachShard(System& system, const Flags& flags,
                  absl::FunctionRef<absl::StatusOr<int>(const ShardFiles&)> look) {
-  const absl::StatusOr<DataPath> path = ResolveDataPath(flags.path);
-  if (!path.ok()) return Refuse(path.status());
+  const absl::StatusOr<DataPath> path = ResolveDataPath(system, flags.path);
+  if (!path.ok()) return ExitCode(system, path.status());
   int worst = kSound;
   for (const std::string& folder : path->shards) {
-    const auto disk = ReadOnlyDisk::Open(folder);
-    if (!disk.ok()) {
-      worst = Refuse(disk.status());
-      continue;
-    }
+    const std::unique_ptr<Disk> disk = system.files().OpenReadOnlyDisk(folder);
     const bool several = path->shards.size() > 1;
-    if (several && !flags.json) absl::PrintF("%s\n", folder);
-    const absl::StatusOr<int> code = look({folder, path->file, disk->get()});
-    worst = std::max(worst, ExitCode(code));
-    if (several && !flags.json) absl::PrintF("\n");
+    if (several && !flags.json) Print(system, "%s\n", folder);
+    const absl::StatusOr<int> code = look({folder, path->file, disk.get()});
+    worst = std::max(worst, ExitCode(system, code));
+    if (several && !flags.json) Print(system, "\n");
   }
   return worst;
 }

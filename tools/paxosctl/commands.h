@@ -8,6 +8,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
 #include "core/runtime/disk.h"
+#include "core/runtime/system.h"
 #include "tools/command_line/command_line.h"
 
 namespace paxosstore::admin {
@@ -17,17 +18,18 @@ inline constexpr int kSound = 0;
 inline constexpr int kDamaged = 1;
 inline constexpr int kUnreadable = 2;  // A file or node cannot be read, or the usage is bad.
 
-void AddClusterJoin(const CliCommand& cluster);
-void AddClusterChanges(const CliCommand& cluster);
-void AddLogDump(const CliCommand& log);
-void AddLogVerify(const CliCommand& log);
-void AddEngineStats(const CliCommand& engine);
-void AddBackup(const CliCommand& paxosctl);
-void AddRestore(const CliCommand& paxosctl);
-void AddExport(const CliCommand& paxosctl);
-void AddHealth(const CliCommand& paxosctl);
-void AddRecover(const CliCommand& paxosctl);
-void AddRecoverKeys(const CliCommand& paxosctl);
+// Each of these functions adds commands that run on `system`, which must outlive the command line.
+void AddClusterJoin(System& system, const CliCommand& cluster);
+void AddClusterChanges(System& system, const CliCommand& cluster);
+void AddLogDump(System& system, const CliCommand& log);
+void AddLogVerify(System& system, const CliCommand& log);
+void AddEngineStats(System& system, const CliCommand& engine);
+void AddBackup(System& system, const CliCommand& paxosctl);
+void AddRestore(System& system, const CliCommand& paxosctl);
+void AddExport(System& system, const CliCommand& paxosctl);
+void AddHealth(System& system, const CliCommand& paxosctl);
+void AddRecover(System& system, const CliCommand& paxosctl);
+void AddRecoverKeys(System& system, const CliCommand& paxosctl);
 
 // The arguments of the commands that inspect stored files: the path to inspect, and --json.
 struct Flags {
@@ -44,13 +46,13 @@ struct ShardFiles {
 };
 // Asks for confirmation on the terminal, and returns whether the operator answered "yes". Returns
 // false if standard input is not a terminal.
-bool SomebodyAgrees();
+bool SomebodyAgrees(System& system);
 // Returns the exit code in `code`. If `code` is an error, prints it to standard error and returns
 // kUnreadable.
-int ExitCode(const absl::StatusOr<int>& code);
+int ExitCode(System& system, const absl::StatusOr<int>& code);
 // Calls `look` for each shard under flags.path, in order, and returns the highest exit code. If a
 // shard yields an error, prints it to standard error and continues with the next shard.
-int ForEachShard(const Flags& flags,
+int ForEachShard(System& system, const Flags& flags,
                  absl::FunctionRef<absl::StatusOr<int>(const ShardFiles&)> look);
 
 }  // namespace paxosstore::admin

@@ -89,7 +89,7 @@ std::string JsonText(const std::string& folder, const EngineReport& report) {
                    {"damaged_objects", report.stats.damaged_objects}});
 }
 
-absl::StatusOr<int> Stats(const Flags& flags, const ShardFiles& shard) {
+absl::StatusOr<int> Stats(System& system, const Flags& flags, const ShardFiles& shard) {
   if (!shard.file.empty()) {
     return absl::InvalidArgumentError(flags.path +
                                       ": is a file; specify the directory that contains it");
@@ -100,27 +100,29 @@ absl::StatusOr<int> Stats(const Flags& flags, const ShardFiles& shard) {
     ASSIGN_OR_RETURN(const EngineReport report, Look(kind, shard.disk));
     const EngineStats& stats = report.stats;
     if (stats.damaged_objects > 0) code = kDamaged;
-    if (flags.json) absl::PrintF("%s", JsonText(shard.folder, report));
+    if (flags.json) Print(system, "%s", JsonText(shard.folder, report));
     table.Add({std::string(ToString(kind)), std::to_string(stats.objects),
                std::to_string(stats.elements), std::to_string(report.files), Size(report.bytes),
                Size(stats.live_bytes), std::to_string(stats.damaged_objects)});
   }
   if (flags.json) return code;
-  absl::PrintF("%s", table.Text());
-  if (const auto node = NodeAtWork(shard.folder); node.has_value()) absl::PrintF(kAskNode, *node);
+  Print(system, "%s", table.Text());
+  if (const auto node = system.files().LockHolder(shard.folder); node.has_value())
+    Print(system, kAskNode, *node);
   return code;
 }
 
 }  // namespace
 
-void AddEngineStats(const CliCommand& engine) {
+void AddEngineStats(System& system, const CliCommand& engine) {
   const auto flags = std::make_shared<Flags>();
   const CliCommand stats =
       engine.Add("stats", "Shows what each storage engine holds, and how much space it takes");
   AddFlags(stats, flags.get());
   stats.Footer(kStatsFooter);
-  stats.Runs([flags] {
-    return ForEachShard(*flags, [&](const ShardFiles& shard) { return Stats(*flags, shard); });
+  stats.Runs([&system, flags] {
+    return ForEachShard(system, *flags,
+                        [&](const ShardFiles& shard) { return Stats(system, *flags, shard); });
   });
 }
 

@@ -1,11 +1,11 @@
 // paxosctl export: writes all stored data as client commands.
 #include <algorithm>
-#include <cstdio>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/key_table.h"
 #include "net/admin/newest_objects.h"
@@ -31,7 +31,9 @@ Exit codes: 0 done, 1 done, but some data was unreadable or incomplete, 2 failed
 constexpr char kMinorityRisks[] =
     "these directories are not a majority of the replicas of every key. Acknowledged writes may be "
     "missing, deleted keys may reappear, and a value may be one that was never chosen";
+constexpr char kCannotWrite[] = "cannot write to standard output";
 constexpr uint64_t kUndecidedNamedMax = 20;
+constexpr size_t kExportBufferBytes = 64 << 10;
 
 struct ExportFlags {
   std::vector<std::string> paths;
@@ -44,23 +46,30 @@ struct Exported {
   uint64_t objects = 0, commands = 0;
   // The number of objects with a value that no data directory records as chosen.
   uint64_t undecided = 0;
+  std::string buffer;  // the commands that have not been printed yet
+  bool output_failed = false;
 
-  void NoteDamage(const std::string& what) {
+  void Flush(System& system) {
+    if (!system.console().Print(buffer)) output_failed = true;
+    buffer.clear();
+  }
+  void NoteDamage(System& system, const std::string& what) {
     code = kDamaged;
-    std::fprintf(stderr, "paxosctl: %s\n", what.c_str());
+    PrintError(system, "paxosctl: %s\n", what);
   }
 };
 
 // Returns the initial configuration of each shard. The configurations are empty if no data
 // directory has a readable identity.
-std::vector<Configuration> InitialMembersOfShards(const std::vector<std::string>& paths,
+std::vector<Configuration> InitialMembersOfShards(System& system,
+                                                  const std::vector<std::string>& paths,
                                                   size_t shards, Exported& exported) {
   std::vector<Configuration> initial_members(shards);
   for (const std::string& path : paths) {
-    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(path);
+    const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(system, path);
     if (!identity.ok()) {
-      exported.NoteDamage(std::string(identity.status().message()) +
-                          "; cannot verify that all keys are present");
+      exported.NoteDamage(system, std::string(identity.status().message()) +
+                                      "; cannot verify that all keys are present");
       continue;
     }
     const Placement placement = identity->MakePlacement();
@@ -70,68 +79,72 @@ std::vector<Configuration> InitialMembersOfShards(const std::vector<std::string>
   return initial_members;
 }
 
-absl::Status ExportObject(NewestObject object, Exported& exported) {
+absl::Status ExportObject(System& system, NewestObject object, Exported& exported) {
   if (object.incomplete || object.unreadable) {
-    exported.NoteDamage(Printable(object.name) +
-                        (object.unreadable ? ": cannot be read" : ": fields or rows are missing"));
+    exported.NoteDamage(
+        system, Printable(object.name) +
+                    (object.unreadable ? ": cannot be read" : ": fields or rows are missing"));
   }
   if (object.unreadable) return absl::OkStatus();
   if (object.finished && ++exported.undecided <= kUndecidedNamedMax) {
-    std::fprintf(stderr, "paxosctl: %s: its last write may not have been chosen\n",
-                 Printable(object.name).c_str());
+    PrintError(system, "paxosctl: %s: its last write may not have been chosen\n",
+               Printable(object.name));
   }
   ++exported.objects;
   if (object.state.stored.count > 0) MoveKeysToHead(object.state, object.elements);
   return ForEachCommand(object, [&](const Words& words) {
-    std::string text;
-    net::AppendRequest(words, text);
-    std::fwrite(text.data(), 1, text.size(), stdout);
+    net::AppendRequest(words, exported.buffer);
+    if (exported.buffer.size() >= kExportBufferBytes) exported.Flush(system);
     ++exported.commands;
   });
 }
 
-absl::StatusOr<int> Export(const ExportFlags& flags) {
-  ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(flags.paths));
+absl::StatusOr<int> Export(System& system, const ExportFlags& flags) {
+  ASSIGN_OR_RETURN(
+      const std::vector<CopiesOfShard> shards,
+      OpenCopies(system, MUTATE(kExportTrustsOneNode, flags.paths, std::vector{flags.paths[0]})));
   Exported exported;
   const std::vector<Configuration> initial_members =
-      InitialMembersOfShards(flags.paths, shards.size(), exported);
-  if (!std::ranges::equal(shards, initial_members, AreMajority)) {
+      InitialMembersOfShards(system, flags.paths, shards.size(), exported);
+  if (!std::ranges::equal(shards, initial_members, AreMajority) &&
+      !PLANTED_BUG(kExportTrustsOneNode)) {
     if (!flags.allow_minority) {
       return absl::FailedPreconditionError(std::string(kMinorityRisks) +
                                            ". Specify more directories, use `paxosctl backup`, or "
                                            "accept this with --allow-minority");
     }
-    std::fprintf(stderr, "paxosctl: warning: %s\n", kMinorityRisks);
+    PrintError(system, "paxosctl: warning: %s\n", kMinorityRisks);
   }
   for (size_t shard = 0; shard < shards.size(); ++shard) {
     const CopiesOfShard& copies = shards[shard];
     if (!AreWhole(copies, initial_members[shard])) {
-      exported.NoteDamage(
-          copies[0]->folder() +
-          ": is damaged, or the node had not finished recovering: keys may be missing or stale");
+      exported.NoteDamage(system, copies[0]->folder() +
+                                      ": is damaged, or the node had not finished recovering: keys "
+                                      "may be missing or stale");
     }
     const Configuration members = LastMembers(copies, initial_members[shard]);
     const auto write = [&](NewestObject object) {
-      return ExportObject(std::move(object), exported);
+      // SIGPIPE is ignored, so nothing else ends an export whose reader has gone.
+      if (exported.output_failed) return absl::UnavailableError(kCannotWrite);
+      return ExportObject(system, std::move(object), exported);
     };
     RETURN_IF_ERROR(ForEachNewest(copies, write, &members));
   }
-  // An earlier write may have failed, even if this one does not.
-  if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
-    return absl::UnavailableError("cannot write to standard output");
+  exported.Flush(system);
+  if (exported.output_failed) return absl::UnavailableError(kCannotWrite);
   if (exported.undecided > 0) {
-    absl::FPrintF(stderr,
-                  "paxosctl: %u objects have a last write that no directory records as chosen. It "
-                  "is exported, because it may have been acknowledged\n",
-                  exported.undecided);
+    PrintError(system,
+               "paxosctl: %u objects have a last write that no directory records as chosen. It "
+               "is exported, because it may have been acknowledged\n",
+               exported.undecided);
   }
-  absl::FPrintF(stderr, "%u objects, %u commands\n", exported.objects, exported.commands);
+  PrintError(system, "%u objects, %u commands\n", exported.objects, exported.commands);
   return exported.code;
 }
 
 }  // namespace
 
-void AddExport(const CliCommand& paxosctl) {
+void AddExport(System& system, const CliCommand& paxosctl) {
   const auto flags = std::make_shared<ExportFlags>();
   const CliCommand command =
       paxosctl.Add("export", "Writes the keys of stopped nodes as commands for any Redis client");
@@ -140,7 +153,7 @@ void AddExport(const CliCommand& paxosctl) {
       "--allow-minority", &flags->allow_minority,
       "Export from fewer than a majority of the replicas, although the result may be wrong");
   command.Footer(kExportFooter);
-  command.Runs([flags] { return ExitCode(Export(*flags)); });
+  command.Runs([&system, flags] { return ExitCode(system, Export(system, *flags)); });
 }
 
 }  // namespace paxosstore::admin

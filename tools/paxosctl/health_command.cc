@@ -1,17 +1,16 @@
 // paxosctl health: reports the state of a running cluster, and whether it can lose one more node.
 #include <algorithm>
-#include <chrono>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/admin/cluster_view.h"
 #include "net/admin/group_health.h"
@@ -46,10 +45,10 @@ struct NodeHealth {
   }
 };
 
-std::vector<NodeHealth> AskAll(const NodeConfig& config) {
+std::vector<NodeHealth> AskAll(System& system, const NodeConfig& config) {
   std::vector<NodeHealth> nodes;
   for (const NodeConfig::Node& node : config.nodes) {
-    nodes.push_back({node.id.value(), NodeInfo::Ask(node.host, node.resp_port)});
+    nodes.push_back({node.id.value(), NodeInfo::Ask(system, node.host, node.resp_port)});
   }
   return nodes;
 }
@@ -94,9 +93,10 @@ std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Hold
 }
 
 // Estimates the remaining recovery time from the progress that the nodes make in one second.
-std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& before) {
-  std::this_thread::sleep_for(std::chrono::seconds(1));
-  const std::vector<NodeHealth> now = AskAll(config);
+std::string TimeLeft(System& system, const NodeConfig& config,
+                     const std::vector<NodeHealth>& before) {
+  system.Sleep(Seconds(1));
+  const std::vector<NodeHealth> now = AskAll(system, config);
   uint64_t seconds = 0;
   for (size_t i = 0; i < now.size(); ++i) {
     if (!now[i].info.ok() || !before[i].info.ok()) continue;
@@ -109,19 +109,18 @@ std::string TimeLeft(const NodeConfig& config, const std::vector<NodeHealth>& be
 }
 
 // Prints the nodes that wait for newer binaries on other nodes. This is normal during an upgrade.
-void PrintAwaitedPrograms(const std::vector<NodeHealth>& nodes) {
+void PrintAwaitedPrograms(System& system, const std::vector<NodeHealth>& nodes) {
   for (const NodeHealth& node : nodes) {
     if (!node.info.ok()) continue;
     const std::string awaited = node.info->Text("newest_data_format_awaits");
     if (awaited.empty()) continue;
-    absl::PrintF("Node %u keeps data format %s until node %s runs a version that reads %s.\n",
-                 node.id, node.info->Text("data_format"), awaited,
-                 node.info->Text("newest_data_format"));
+    Print(system, "Node %u keeps data format %s until node %s runs a version that reads %s.\n",
+          node.id, node.info->Text("data_format"), awaited, node.info->Text("newest_data_format"));
   }
 }
 
 // Prints each node id that two processes claim. Returns true if there is one.
-bool PrintDuplicates(const std::vector<NodeHealth>& nodes) {
+bool PrintDuplicates(System& system, const std::vector<NodeHealth>& nodes) {
   std::set<std::string> duplicates;
   for (const NodeHealth& node : nodes) {
     if (!node.info.ok()) continue;
@@ -130,15 +129,14 @@ bool PrintDuplicates(const std::vector<NodeHealth>& nodes) {
       duplicates.emplace(one);
   }
   for (const std::string& duplicate : duplicates) {
-    absl::PrintF(
-        "Two processes claim to be node %s. Stop the one that was replaced.\n",
-        absl::StrReplaceAll(duplicate, {{"=", ", with the peer addresses "}, {"/", " and "}}));
+    Print(system, "Two processes claim to be node %s. Stop the one that was replaced.\n",
+          absl::StrReplaceAll(duplicate, {{"=", ", with the peer addresses "}, {"/", " and "}}));
   }
   return !duplicates.empty();
 }
 
 // Returns whether every node can count on the votes of all replicas. Prints the nodes that cannot.
-bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
+bool AllReachEachOther(System& system, const std::vector<NodeHealth>& nodes,
                        const std::map<NodeId, Holdings>& holdings, const GroupHealth& groups) {
   bool all = true;
   for (const NodeHealth& node : nodes) {
@@ -149,7 +147,8 @@ bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
             ? told->second
             : GroupHealth::Votes{node.info->Number("voters"), its.replicas};
     if (its.due == 0 || votes.counted >= votes.replicas) continue;
-    absl::PrintF(
+    Print(
+        system,
         "Node %u can count on only %u of %u votes. Its log names the nodes that it cannot reach.\n",
         node.id, votes.counted, votes.replicas);
     all = false;
@@ -158,22 +157,22 @@ bool AllReachEachOther(const std::vector<NodeHealth>& nodes,
 }
 
 // Returns whether all groups are served. Prints the unserved groups and their numbers of slots.
-bool AllGroupsServe(const GroupHealth& groups) {
+bool AllGroupsServe(System& system, const GroupHealth& groups) {
   uint32_t unserved = 0;
   for (const auto& [nodes, slots] : groups.unserved) {
-    absl::PrintF("Too few of the nodes %s can vote: %u slots are not served.\n", ListOf(nodes),
-                 slots);
+    Print(system, "Too few of the nodes %s can vote: %u slots are not served.\n", ListOf(nodes),
+          slots);
     unserved += slots;
   }
-  if (unserved > 0) absl::PrintF("The cluster does not serve %u of %u slots.\n", unserved, kSlots);
-  return unserved == 0;
+  if (unserved > 0) Print(system, "The cluster does not serve %u of %u slots.\n", unserved, kSlots);
+  return MUTATE(kHealthJudgesNodes, unserved == 0, unserved < kSlots);
 }
 
-absl::StatusOr<int> Health(const std::string& file) {
+absl::StatusOr<int> Health(System& system, const std::string& file) {
   std::map<NodeId, Holdings> holdings;
   std::optional<Survey> survey;
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(file, &holdings, &survey));
-  const std::vector<NodeHealth> nodes = AskAll(config);
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(system, file, &holdings, &survey));
+  const std::vector<NodeHealth> nodes = AskAll(system, config);
   TextTable table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   const uint64_t format_in_use = NewestFormatInUse(nodes);
   size_t whole = 0;
@@ -194,33 +193,38 @@ absl::StatusOr<int> Health(const std::string& file) {
                std::to_string(node.ToRestore()), Size(node.info->Number("quarantine_bytes")),
                trouble.empty() ? "-" : trouble});
   }
-  absl::PrintF("%s", table.Text());
-  PrintAwaitedPrograms(nodes);
-  const bool has_duplicates = PrintDuplicates(nodes);
+  Print(system, "%s", table.Text());
+  PrintAwaitedPrograms(system, nodes);
+  const bool has_duplicates = !PLANTED_BUG(kHealthOmitsTwin) && PrintDuplicates(system, nodes);
   if (!survey.has_value() && reach_all.empty()) {
-    absl::PrintF("The cluster does not serve: no node reaches a quorum for all slots.\n");
+    Print(system, "The cluster does not serve: no node reaches a quorum for all slots.\n");
     return kDoesNotServe;
   }
   const GroupHealth groups = survey.has_value() ? JudgeGroups(*survey, reach_all) : GroupHealth();
-  if (!AllGroupsServe(groups)) return kDoesNotServe;
-  if (!has_duplicates && whole == nodes.size() && AllReachEachOther(nodes, holdings, groups)) {
-    absl::PrintF("The cluster is healthy: any one node may be taken down now.\n");
+  if (!AllGroupsServe(system, groups)) return kDoesNotServe;
+  bool may_lose_one = !has_duplicates && whole == nodes.size() &&
+                      AllReachEachOther(system, nodes, holdings, groups);
+  if (PLANTED_BUG(kHealthContentWithMajority)) may_lose_one = 2 * whole > nodes.size();
+  if (PLANTED_BUG(kHealthIgnoresRecovery))
+    may_lose_one = std::ranges::all_of(nodes, [](const auto& node) { return node.info.ok(); });
+  if (may_lose_one) {
+    Print(system, "The cluster is healthy: any one node may be taken down now.\n");
     return kMayTakeOneDown;
   }
-  absl::PrintF("The cluster serves. Take no other node down now%s.\n",
-               restoring ? ": " + TimeLeft(config, nodes) : "");
+  Print(system, "The cluster serves. Take no other node down now%s.\n",
+        restoring ? ": " + TimeLeft(system, config, nodes) : "");
   return kServes;
 }
 
 }  // namespace
 
-void AddHealth(const CliCommand& paxosctl) {
+void AddHealth(System& system, const CliCommand& paxosctl) {
   const auto file = std::make_shared<std::string>();
   const CliCommand command = paxosctl.Add(
       "health", "Shows the health of a running cluster, and whether it is safe to stop a node now");
   command.Text("FILE", file.get(), "The configuration file of any node of the cluster").Required();
   command.Footer(kHealthFooter);
-  command.Runs([file] { return ExitCode(Health(*file)); });
+  command.Runs([&system, file] { return ExitCode(system, Health(system, *file)); });
 }
 
 }  // namespace paxosstore::admin

@@ -1,6 +1,5 @@
 // paxosctl log dump: the records of a log, one line each.
 #include <cstdint>
-#include <cstdio>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -43,7 +42,8 @@ struct DumpFlags : Flags {
 
 class Dump {
  public:
-  Dump(const DumpFlags& flags, uint64_t* left) : flags_(flags), left_(left) {}
+  Dump(System& system, const DumpFlags& flags, uint64_t* left)
+      : system_(system), flags_(flags), left_(left) {}
 
   absl::StatusOr<int> Run(const ShardFiles& shard) {
     ASSIGN_OR_RETURN(const std::vector<LogFile> files, ReadLogFiles(shard.disk));
@@ -56,7 +56,7 @@ class Dump {
       }
       segments = {SegmentOf(*file, files)};
     }
-    if (!flags_.json) absl::PrintF("%s\n", RecordTitles());
+    if (!flags_.json) Print(system_, "%s\n", RecordTitles());
     for (const Segment& segment : segments) RETURN_IF_ERROR(Show(shard, segment));
     return code_;
   }
@@ -68,32 +68,35 @@ class Dump {
       const RecordLine line = Describe(record, sequence);
       if (flags_.key.has_value() && line.object != ObjectOfKey(*flags_.key)) return true;
       --*left_;
-      absl::PrintF("%s", flags_.json ? JsonLine(ToJson(line, shard.folder)) : ToText(line));
+      const std::string text = flags_.json ? JsonLine(ToJson(line, shard.folder)) : ToText(line);
+      // A reader such as `head` may have closed the pipe.
+      if (!system_.console().Print(text)) *left_ = 0;
       return true;
     };
     const auto on_gap = [&](const Gap& gap) {
-      std::fflush(stdout);
-      absl::FPrintF(stderr, "paxosctl: %s: offset %u to %u: damaged: %s\n", segment.file->slot.name,
-                    gap.from, gap.until, gap.why);
+      PrintError(system_, "paxosctl: %s: offset %u to %u: damaged: %s\n", segment.file->slot.name,
+                 gap.from, gap.until, gap.why);
       code_ = kDamaged;
     };
     return WalkSegment(segment, on_record, on_gap).status();
   }
 
+  System& system_;
   const DumpFlags& flags_;
   uint64_t* const left_;
   int code_ = kSound;
 };
 
-int Execute(const DumpFlags& flags) {
+int Execute(System& system, const DumpFlags& flags) {
   uint64_t left = flags.limit.value_or(UINT64_MAX);
-  return ForEachShard(flags,
-                      [&](const ShardFiles& shard) { return Dump(flags, &left).Run(shard); });
+  return ForEachShard(system, flags, [&](const ShardFiles& shard) {
+    return Dump(system, flags, &left).Run(shard);
+  });
 }
 
 }  // namespace
 
-void AddLogDump(const CliCommand& log) {
+void AddLogDump(System& system, const CliCommand& log) {
   const auto flags = std::make_shared<DumpFlags>();
   const CliCommand dump =
       log.Add("dump", "Prints the records of a log, oldest first, one per line");
@@ -101,7 +104,7 @@ void AddLogDump(const CliCommand& log) {
   dump.Text("--object", &flags->key, "Only records of the object that has this key").Named("KEY");
   dump.Number("--limit", &flags->limit, "Stop after this many records");
   dump.Footer(kDumpFooter);
-  dump.Runs([flags] { return Execute(*flags); });
+  dump.Runs([&system, flags] { return Execute(system, *flags); });
 }
 
 }  // namespace paxosstore::admin

@@ -51,13 +51,13 @@ std::string SegmentVerdict(const LogReport& report, const SegmentReport& segment
   return segment.torn ? "torn tail" : "sound";
 }
 
-void PrintSegments(const LogReport& report) {
+void PrintSegments(System& system, const LogReport& report) {
   TextTable table({"segment", "file", "records", "bytes", "verdict"});
   for (const SegmentReport& segment : report.segments) {
     table.Add({ToString(segment.segment), segment.file, std::to_string(segment.records),
                std::to_string(segment.end), SegmentVerdict(report, segment)});
   }
-  absl::PrintF("%s\n", table.Text());
+  Print(system, "%s\n", table.Text());
 }
 
 std::string ObjectsText(const Objects& objects) {
@@ -72,32 +72,32 @@ std::string ObjectsText(const Objects& objects) {
   return text.empty() ? "none that can be identified" : text;
 }
 
-void PrintDamage(const Damage& damage) {
+void PrintDamage(System& system, const Damage& damage) {
   if (damage.file.empty()) {
-    absl::PrintF("damaged: %s\n", damage.what);
+    Print(system, "damaged: %s\n", damage.what);
     return;
   }
-  absl::PrintF("damaged: %s: offset %u to %u: %s\n  objects with records there: %s\n", damage.file,
-               damage.from, damage.until, damage.what, ObjectsText(damage.objects));
+  Print(system, "damaged: %s: offset %u to %u: %s\n  objects with records there: %s\n", damage.file,
+        damage.from, damage.until, damage.what, ObjectsText(damage.objects));
 }
 
-void PrintTorn(const std::string& folder, const SegmentReport& last) {
-  if (NodeAtWork(folder).has_value()) {
-    absl::PrintF("sound: a running node is appending to %s, offset %u\n", last.file, last.end);
+void PrintTorn(System& system, const std::string& folder, const SegmentReport& last) {
+  if (system.files().LockHolder(folder).has_value()) {
+    Print(system, "sound: a running node is appending to %s, offset %u\n", last.file, last.end);
   } else {
-    absl::PrintF(kTorn, last.file, last.end);
+    Print(system, kTorn, last.file, last.end);
   }
 }
 
-void PrintReport(const std::string& folder, const LogReport& report) {
-  if (!report.segments.empty()) PrintSegments(report);
-  for (const Damage& damage : report.damages) PrintDamage(damage);
+void PrintReport(System& system, const std::string& folder, const LogReport& report) {
+  if (!report.segments.empty()) PrintSegments(system, report);
+  for (const Damage& damage : report.damages) PrintDamage(system, damage);
   if (!report.damages.empty()) {
-    absl::PrintF("%s", kWhatNext);
+    Print(system, "%s", kWhatNext);
   } else if (report.torn()) {
-    PrintTorn(folder, report.segments.back());
+    PrintTorn(system, folder, report.segments.back());
   } else {
-    absl::PrintF("sound%s\n", report.segments.empty() ? ": no record has been written here" : "");
+    Print(system, "sound%s\n", report.segments.empty() ? ": no record has been written here" : "");
   }
 }
 
@@ -113,7 +113,7 @@ ordered_json DamageJson(const Damage& damage) {
           {"objects", objects}};
 }
 
-void PrintJson(const std::string& folder, const LogReport& report) {
+void PrintJson(System& system, const std::string& folder, const LogReport& report) {
   ordered_json json = {{"folder", folder}, {"verdict", VerdictOf(report)}};
   json["segments"] = ordered_json::array();
   for (const SegmentReport& segment : report.segments) {
@@ -125,30 +125,31 @@ void PrintJson(const std::string& folder, const LogReport& report) {
   }
   json["damages"] = ordered_json::array();
   for (const Damage& damage : report.damages) json["damages"].push_back(DamageJson(damage));
-  absl::PrintF("%s", JsonLine(json));
+  Print(system, "%s", JsonLine(json));
 }
 
-absl::StatusOr<int> Verify(const Flags& flags, const ShardFiles& shard) {
+absl::StatusOr<int> Verify(System& system, const Flags& flags, const ShardFiles& shard) {
   ASSIGN_OR_RETURN(const LogReport report, shard.file.empty()
                                                ? VerifyLog(shard.disk)
                                                : VerifySegment(shard.disk, shard.file));
   if (flags.json) {
-    PrintJson(shard.folder, report);
+    PrintJson(system, shard.folder, report);
   } else {
-    PrintReport(shard.folder, report);
+    PrintReport(system, shard.folder, report);
   }
   return report.damages.empty() ? kSound : kDamaged;
 }
 
 }  // namespace
 
-void AddLogVerify(const CliCommand& log) {
+void AddLogVerify(System& system, const CliCommand& log) {
   const auto flags = std::make_shared<Flags>();
   const CliCommand verify = log.Add("verify", "Reads a whole log and verifies its checksums");
   AddFlags(verify, flags.get());
   verify.Footer(kVerifyFooter);
-  verify.Runs([flags] {
-    return ForEachShard(*flags, [&](const ShardFiles& shard) { return Verify(*flags, shard); });
+  verify.Runs([&system, flags] {
+    return ForEachShard(system, *flags,
+                        [&](const ShardFiles& shard) { return Verify(system, *flags, shard); });
   });
 }
 

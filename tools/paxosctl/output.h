@@ -1,4 +1,4 @@
-// Formats the output of paxosctl: text tables, sizes, names and lines of JSON.
+// Formats and prints the output of paxosctl: text tables, sizes, names and lines of JSON.
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_OUTPUT_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_OUTPUT_H_
 
@@ -9,7 +9,21 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/str_format.h"
+#include "core/runtime/system.h"
+
 namespace paxosstore::admin {
+
+// Print and PrintError write text, formatted as by absl::StrFormat, to the standard output and to
+// the standard error stream.
+template <typename... Args>
+void Print(System& system, const absl::FormatSpec<Args...>& format, const Args&... args) {
+  system.console().Print(absl::StrFormat(format, args...));
+}
+template <typename... Args>
+void PrintError(System& system, const absl::FormatSpec<Args...>& format, const Args&... args) {
+  system.console().PrintError(absl::StrFormat(format, args...));
+}
 
 // A table whose columns are as wide as necessary. Columns of numbers are aligned to the right.
 class TextTable {

@@ -1,12 +1,12 @@
 // paxosctl recover: creates a new cluster from the surviving data of an old one.
 #include <algorithm>
-#include <filesystem>
 #include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/admin/new_cluster.h"
 #include "net/admin/newest_objects.h"
@@ -16,8 +16,6 @@
 
 namespace paxosstore::admin {
 namespace {
-
-namespace fs = std::filesystem;
 
 constexpr char kRecoverFooter[] = R"(
 Use this when more disks are lost than the cluster can tolerate, or when all of its nodes were restored from
@@ -45,10 +43,10 @@ struct Order {
   bool yes = false;
 };
 
-absl::StatusOr<std::vector<DataIdentity>> WhoseData(const Order& order) {
+absl::StatusOr<std::vector<DataIdentity>> WhoseData(System& system, const Order& order) {
   std::vector<DataIdentity> sources;
   for (const std::string& folder : order.from) {
-    ASSIGN_OR_RETURN(DataIdentity one, ReadDataIdentity(folder));
+    ASSIGN_OR_RETURN(DataIdentity one, ReadDataIdentity(system, folder));
     sources.push_back(std::move(one));
   }
   if (order.cluster == sources[0].cluster) {
@@ -87,9 +85,17 @@ std::set<NodeId> WholeNodes(const std::vector<DataIdentity>& sources,
   return nodes;
 }
 
-size_t CountNodes(const std::vector<DataIdentity>& sources) {
+// Returns the number of different nodes among `sources` that are in one of `groups`.
+size_t CountMembers(const std::vector<DataIdentity>& sources,
+                    const std::set<std::vector<NodeId>>& groups) {
   std::set<NodeId> nodes;
-  for (const DataIdentity& source : sources) nodes.insert(source.node);
+  for (const DataIdentity& source : sources) {
+    const auto has_it = [&](const auto& group) {
+      return std::ranges::count(group, source.node) > 0;
+    };
+    if (std::ranges::any_of(groups, has_it) || PLANTED_BUG(kRecoverBlamesIdleNode))
+      nodes.insert(source.node);
+  }
   return nodes.size();
 }
 
@@ -106,26 +112,26 @@ absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
 }
 
 // Prints what may be lost, and returns whether the operator agrees to continue.
-bool Agrees(const Order& order, const std::vector<DataIdentity>& sources, size_t members,
-            size_t whole, uint64_t broken) {
-  absl::PrintF(
-      "cluster '%s' had %u replicas of each key; the directories hold the complete data of %u of "
-      "them\n",
-      sources[0].cluster, members, whole);
+bool Agrees(System& system, const Order& order, const std::vector<DataIdentity>& sources,
+            size_t members, size_t whole, uint64_t broken) {
+  Print(system,
+        "cluster '%s' had %u replicas of each key; the directories hold the complete data of %u of "
+        "them\n",
+        sources[0].cluster, members, whole);
   if (broken > 0)
-    absl::PrintF("%u objects are partly or completely lost: no directory has a complete copy.\n",
-                 broken);
+    Print(system, "%u objects are partly or completely lost: no directory has a complete copy.\n",
+          broken);
   if (2 * whole <= members) {
-    absl::PrintF(
-        "Writes that only the other replicas acknowledged are lost permanently: the last writes "
-        "before these nodes went down or were cut off.\n");
+    Print(system,
+          "Writes that only the other replicas acknowledged are lost permanently: the last writes "
+          "before these nodes went down or were cut off.\n");
   } else if (broken == 0) {
-    absl::PrintF("No acknowledged write is lost, unless one of the directories is an old copy.\n");
+    Print(system, "No acknowledged write is lost, unless one of the directories is an old copy.\n");
   }
-  return order.yes || SomebodyAgrees();
+  return order.yes || SomebodyAgrees(system);
 }
 
-absl::Status CheckOrder(const Order& order) {
+absl::Status CheckOrder(System& system, const Order& order) {
   if (order.cluster.empty()) return absl::InvalidArgumentError("--cluster: is empty");
   const std::set<uint32_t> nodes(order.nodes.begin(), order.nodes.end());
   const size_t count = order.nodes.size();
@@ -133,13 +139,17 @@ absl::Status CheckOrder(const Order& order) {
       (count != 0 && count != 1 && count != 3 && count != 5)) {
     return absl::InvalidArgumentError("--nodes: a cluster has 1, 3 or 5 nodes, with ids from 1");
   }
-  if (fs::exists(order.to) && !fs::is_empty(order.to)) {
-    return absl::InvalidArgumentError("--to: " + order.to + " already exists and is not empty");
+  FileSystem& files = system.files();
+  if (const absl::StatusOr<FileInfo> info = files.Stat(order.to); info.ok()) {
+    const absl::StatusOr<std::vector<std::string>> names = files.List(order.to);
+    if (info->is_directory) RETURN_IF_ERROR(names.status());
+    if (!info->is_directory || !names->empty())
+      return absl::InvalidArgumentError("--to: " + order.to + " already exists and is not empty");
   }
-  const fs::path to = fs::weakly_canonical(order.to);
+  const std::string to = files.Canonical(order.to) + "/";
   for (const std::string& folder : order.from) {
-    const fs::path from = fs::weakly_canonical(folder);
-    if (std::ranges::mismatch(from, to).in1 == from.end()) {
+    const std::string from = files.Canonical(folder);
+    if (to.starts_with(from.ends_with('/') ? from : from + "/")) {
       return absl::InvalidArgumentError("--to: " + order.to + " is in " + folder +
                                         ", which is a read-only source");
     }
@@ -147,10 +157,10 @@ absl::Status CheckOrder(const Order& order) {
   return absl::OkStatus();
 }
 
-absl::StatusOr<int> Recover(const Order& order) {
-  RETURN_IF_ERROR(CheckOrder(order));
-  ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(order));
-  ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(order.from));
+absl::StatusOr<int> Recover(System& system, const Order& order) {
+  RETURN_IF_ERROR(CheckOrder(system, order));
+  ASSIGN_OR_RETURN(const std::vector<DataIdentity> sources, WhoseData(system, order));
+  ASSIGN_OR_RETURN(const std::vector<CopiesOfShard> shards, OpenCopies(system, order.from));
   const std::vector<Configuration> lasts = LastMembersOfAll(sources[0].MakePlacement(), shards);
   const std::set<NodeId> whole = WholeNodes(sources, shards, lasts);
   std::set<std::vector<NodeId>> groups;
@@ -178,31 +188,32 @@ absl::StatusOr<int> Recover(const Order& order) {
   std::ranges::sort(identity.members);
   identity.zoned = false;
   ASSIGN_OR_RETURN(const uint64_t broken, CountBroken(shards));
-  if (!Agrees(order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
+  if (!Agrees(system, order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
-  ASSIGN_OR_RETURN(const NewClusterReport report, MakeNewCluster(shards, identity, order.to));
-  absl::PrintF("%u objects; %u writes with an unknown outcome were treated as chosen\n",
-               report.objects, report.finished);
+  ASSIGN_OR_RETURN(const NewClusterReport report,
+                   MakeNewCluster(system, shards, identity, order.to));
+  Print(system, "%u objects; %u writes with an unknown outcome were treated as chosen\n",
+        report.objects, report.finished);
   for (const std::string& name : report.incomplete) {
-    absl::PrintF("%s: fields or rows are missing: no copy has all of them\n", Printable(name));
+    Print(system, "%s: fields or rows are missing: no copy has all of them\n", Printable(name));
   }
   for (const std::string& name : report.unreadable) {
-    absl::PrintF("%s: is lost: no copy can be read\n", Printable(name));
+    Print(system, "%s: is lost: no copy can be read\n", Printable(name));
   }
   for (const NodeId node : identity.members) {
-    absl::PrintF("%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
+    Print(system, "%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
-  absl::PrintF("Now set in all configuration files: cluster: \"%s\"\n", order.cluster);
+  Print(system, "Now set in all configuration files: cluster: \"%s\"\n", order.cluster);
   if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
-    absl::PrintF("The files must list exactly these nodes, and no `initial_members`.\n");
-  const bool all_there =
-      report.incomplete.empty() && report.unreadable.empty() && whole.size() == CountNodes(sources);
+    Print(system, "The files must list exactly these nodes, and no `initial_members`.\n");
+  const bool all_there = report.incomplete.empty() && report.unreadable.empty() && !whole.empty() &&
+                         whole.size() == CountMembers(sources, groups);
   return all_there ? kSound : kDamaged;
 }
 
 }  // namespace
 
-void AddRecover(const CliCommand& paxosctl) {
+void AddRecover(System& system, const CliCommand& paxosctl) {
   const auto order = std::make_shared<Order>();
   const CliCommand command =
       paxosctl.Add("recover", "Creates a new cluster from the remaining data of an old one");
@@ -215,7 +226,7 @@ void AddRecover(const CliCommand& paxosctl) {
                   "The ids of its nodes: 1, 3 or 5 of them; default: those of the old cluster");
   command.Flag("--yes", &order->yes, "Do not ask for confirmation");
   command.Footer(kRecoverFooter);
-  command.Runs([order] { return ExitCode(Recover(*order)); });
+  command.Runs([&system, order] { return ExitCode(system, Recover(system, *order)); });
 }
 
 }  // namespace paxosstore::admin

@@ -1,10 +1,8 @@
 // paxosctl recover-keys: forces recovery of keys that a majority of a running cluster has lost.
 #include <algorithm>
-#include <chrono>
 #include <memory>
 #include <set>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "absl/strings/str_format.h"
@@ -15,6 +13,7 @@
 #include "net/admin/node_info.h"
 #include "net/node/config.h"
 #include "tools/paxosctl/commands.h"
+#include "tools/paxosctl/output.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -35,7 +34,7 @@ themselves; this command does not change those.
 
 Exit codes: 0 no key is recovering any more, 1 some still are, 2 nothing done.)";
 
-constexpr std::chrono::milliseconds kPause{500};
+constexpr Duration kPause = Milliseconds(500);
 constexpr int kRounds = 60;
 
 struct KeysOrder {
@@ -51,10 +50,10 @@ struct Recovering {
   std::set<std::string> names;
 };
 
-absl::StatusOr<Recovering> AskForRecovering(const NodeConfig& config) {
+absl::StatusOr<Recovering> AskForRecovering(System& system, const NodeConfig& config) {
   Recovering all;
   for (const NodeConfig::Node& node : config.nodes) {
-    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(node.host, node.resp_port);
+    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(system, node.host, node.resp_port);
     if (!info.ok()) {
       return absl::UnavailableError("node " + ToString(node.id) + " must be up for this command: " +
                                     std::string(info.status().message()));
@@ -70,47 +69,49 @@ absl::StatusOr<Recovering> AskForRecovering(const NodeConfig& config) {
 
 // Sends CLUSTER RECOVER to all nodes for each of `keys`, or for all keys if `keys` is empty.
 // Returns whether some node is still recovering.
-absl::StatusOr<bool> TellAll(const NodeConfig& config, const std::vector<std::string>& keys) {
+absl::StatusOr<bool> TellAll(System& system, const NodeConfig& config,
+                             const std::vector<std::string>& keys) {
   std::vector<std::vector<std::string>> commands;
   for (const std::string& key : keys) commands.push_back({"CLUSTER", "RECOVER", key});
   if (keys.empty()) commands.push_back({"CLUSTER", "RECOVER"});
   bool any = false;
   for (const std::vector<std::string>& command : commands) {
     for (const NodeConfig::Node& node : config.nodes) {
-      ASSIGN_OR_RETURN(const std::string recovering, AskNode(node.host, node.resp_port, command));
+      ASSIGN_OR_RETURN(const std::string recovering,
+                       AskNode(system, node.host, node.resp_port, command));
       any = any || recovering != "0";
     }
   }
   return any;
 }
 
-absl::StatusOr<int> RecoverKeys(const KeysOrder& order) {
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(order.file));
-  ASSIGN_OR_RETURN(const Recovering recovering, AskForRecovering(config));
+absl::StatusOr<int> RecoverKeys(System& system, const KeysOrder& order) {
+  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(system, order.file));
+  ASSIGN_OR_RETURN(const Recovering recovering, AskForRecovering(system, config));
   if (recovering.objects == 0 && !recovering.incomplete) {
-    absl::PrintF("No key is recovering.\n");
+    Print(system, "No key is recovering.\n");
     return kSound;
   }
-  absl::PrintF("%u keys are recovering%s%s\n", recovering.objects,
-               recovering.names.empty() ? "" : ": ", absl::StrJoin(recovering.names, " "));
-  absl::PrintF("For keys that most nodes have lost, the last writes may be lost permanently.\n");
-  if (!order.yes && !SomebodyAgrees()) return absl::CancelledError("nothing has been done");
+  Print(system, "%u keys are recovering%s%s\n", recovering.objects,
+        recovering.names.empty() ? "" : ": ", absl::StrJoin(recovering.names, " "));
+  Print(system, "For keys that most nodes have lost, the last writes may be lost permanently.\n");
+  if (!order.yes && !SomebodyAgrees(system)) return absl::CancelledError("nothing has been done");
   for (int round = 0; round < kRounds; ++round) {
-    ASSIGN_OR_RETURN(const bool some_left, TellAll(config, order.keys));
+    ASSIGN_OR_RETURN(const bool some_left, TellAll(system, config, order.keys));
     if (!some_left) {
-      absl::PrintF("Done: none of them is recovering any more.\n");
+      Print(system, "Done: none of them is recovering any more.\n");
       return kSound;
     }
-    std::this_thread::sleep_for(kPause);
+    system.Sleep(kPause);
   }
-  absl::PrintF(
-      "Some are still recovering. `paxosctl health` shows what the nodes are waiting for.\n");
+  Print(system,
+        "Some are still recovering. `paxosctl health` shows what the nodes are waiting for.\n");
   return kDamaged;
 }
 
 }  // namespace
 
-void AddRecoverKeys(const CliCommand& paxosctl) {
+void AddRecoverKeys(System& system, const CliCommand& paxosctl) {
   const auto order = std::make_shared<KeysOrder>();
   const CliCommand command =
       paxosctl.Add("recover-keys",
@@ -120,7 +121,7 @@ void AddRecoverKeys(const CliCommand& paxosctl) {
   command.Texts("KEY", &order->keys, "Only these keys; default: all keys that are recovering");
   command.Flag("--yes", &order->yes, "Do not ask for confirmation");
   command.Footer(kRecoverKeysFooter);
-  command.Runs([order] { return ExitCode(RecoverKeys(*order)); });
+  command.Runs([&system, order] { return ExitCode(system, RecoverKeys(system, *order)); });
 }
 
 }  // namespace paxosstore::admin

@@ -1,13 +1,15 @@
 // paxosctl restore: loads a backup into a running cluster.
-#include <cstdio>
+#include <algorithm>
+#include <atomic>
+#include <deque>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
 #include "net/admin/backup_file.h"
@@ -30,7 +32,9 @@ is interrupted, run it again. Keep clients away until it is done. A password is 
 Exit codes: 0 done, 1 done, but the reported objects are missing from the backup, 2 failed.)";
 
 // This many objects are written concurrently, so that they share syncs.
-constexpr int kRestoreClients = 16;
+constexpr size_t kRestoreClients = 16;
+// The file is read in chunks. A chunk ends at this size, once it has an object for each client.
+constexpr size_t kChunkBytes = 4 << 20;
 
 struct BackupSummary {
   uint64_t objects = 0;
@@ -42,8 +46,8 @@ absl::Status MalformedBatch(const BackupObject& object) {
   return absl::DataLossError("object " + Printable(object.name) + ": malformed commands");
 }
 
-absl::StatusOr<BackupSummary> VerifyBackup(const std::string& path) {
-  ASSIGN_OR_RETURN(BackupReader reader, BackupReader::Open(path));
+absl::StatusOr<BackupSummary> VerifyBackup(System& system, const std::string& path) {
+  ASSIGN_OR_RETURN(BackupReader reader, BackupReader::Open(system.files(), path));
   for (BackupSummary summary;;) {
     ASSIGN_OR_RETURN(const std::optional<BackupObject> object, reader.Next());
     summary.checksum = reader.checksum();
@@ -53,7 +57,7 @@ absl::StatusOr<BackupSummary> VerifyBackup(const std::string& path) {
     }
     ++(object->missing ? summary.missing : summary.objects);
     if (object->missing)
-      absl::FPrintF(stderr, "paxosctl: %s: is missing from the backup\n", Printable(object->name));
+      PrintError(system, "paxosctl: %s: is missing from the backup\n", Printable(object->name));
   }
 }
 
@@ -65,8 +69,9 @@ absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
                               "; the restore is incomplete");
   };
   for (const std::string& batch : object.batches) {
-    const auto commands = model::DecodeBatch(batch);
+    auto commands = model::DecodeBatch(batch);
     if (!commands.has_value()) return MalformedBatch(object);
+    if (PLANTED_BUG(kRestoreOmitsLastCommand) && commands->size() > 1) commands->pop_back();
     const absl::StatusOr<Reply> reply = store.DoAll(*commands);
     if (!reply.ok()) return failed(std::string(reply.status().message()));
     if (reply->kind == Reply::Kind::kError) return failed(reply->text);
@@ -77,49 +82,69 @@ absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
   return absl::OkStatus();
 }
 
-// Restores all objects with concurrent clients, and returns the first error. After an error, the
-// other clients stop when they have finished their current objects.
-absl::Status RestoreAll(BackupReader& reader, const StoreClientOptions& options) {
-  std::mutex mutex;  // guards `reader` and `status`
-  absl::Status status;
-  const auto work = [&] {
-    StoreClient store(options);
-    for (std::unique_lock lock(mutex); status.ok();) {
-      const absl::StatusOr<std::optional<BackupObject>> object = reader.Next();
-      status.Update(object.status());
-      if (!object.ok() || !object->has_value()) return;
-      lock.unlock();
-      const absl::Status restored = RestoreObject(store, **object);
-      lock.lock();
-      status.Update(restored);
-    }
-  };
-  std::vector<std::thread> clients;
-  for (int i = 0; i < kRestoreClients; ++i) clients.emplace_back(work);
-  for (std::thread& client : clients) client.join();
-  return status;
+// Returns the next objects of the file, or none at its end.
+absl::StatusOr<std::vector<BackupObject>> ReadChunk(BackupReader& reader) {
+  std::vector<BackupObject> chunk;
+  for (size_t bytes = 0; bytes < kChunkBytes || chunk.size() < kRestoreClients;) {
+    ASSIGN_OR_RETURN(std::optional<BackupObject> object, reader.Next());
+    if (!object.has_value()) break;
+    bytes += object->name.size();
+    for (const std::string& batch : object->batches) bytes += batch.size();
+    chunk.push_back(*std::move(object));
+  }
+  return chunk;
 }
 
-absl::StatusOr<int> Restore(const BackupFlags& flags) {
-  ASSIGN_OR_RETURN(const BackupSummary summary, VerifyBackup(flags.file));
-  ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(flags));
-  ASSIGN_OR_RETURN(BackupReader reader, BackupReader::Open(flags.file));
-  RETURN_IF_ERROR(RestoreAll(reader, options));
+// Restores the objects with one thread for each client, and returns the first error. After an
+// error, the other clients stop when they have finished their current objects.
+absl::Status RestoreChunk(System& system, const std::vector<BackupObject>& chunk,
+                          std::deque<StoreClient>& clients) {
+  std::atomic<size_t> next = 0;
+  std::atomic<bool> failed = false;
+  absl::Status first_error;  // Only the thread that sets `failed` writes this.
+  std::vector<std::unique_ptr<Thread>> threads;
+  for (size_t client = 0; client < std::min(clients.size(), chunk.size()); ++client) {
+    threads.push_back(system.StartThread([&, client] {
+      for (size_t i = next++; i < chunk.size() && !failed; i = next++) {
+        const absl::Status restored = RestoreObject(clients[client], chunk[i]);
+        if (!restored.ok() && !failed.exchange(true)) first_error = restored;
+      }
+    }));
+  }
+  threads.clear();  // waits for the clients
+  return first_error;
+}
+
+absl::Status RestoreAll(System& system, BackupReader& reader, const StoreClientOptions& options) {
+  std::deque<StoreClient> clients;
+  while (clients.size() < kRestoreClients) clients.emplace_back(system, options);
+  for (;;) {
+    ASSIGN_OR_RETURN(const std::vector<BackupObject> chunk, ReadChunk(reader));
+    if (chunk.empty()) return absl::OkStatus();
+    RETURN_IF_ERROR(RestoreChunk(system, chunk, clients));
+  }
+}
+
+absl::StatusOr<int> Restore(System& system, const BackupFlags& flags) {
+  ASSIGN_OR_RETURN(const BackupSummary summary, VerifyBackup(system, flags.file));
+  ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(system, flags));
+  ASSIGN_OR_RETURN(BackupReader reader, BackupReader::Open(system.files(), flags.file));
+  RETURN_IF_ERROR(RestoreAll(system, reader, options));
   if (reader.checksum() != summary.checksum)
     return absl::DataLossError(flags.file + ": has changed during the restore");
-  absl::PrintF("%s: %u objects restored, checksum %016x\n", flags.file, summary.objects,
-               summary.checksum);
+  Print(system, "%s: %u objects restored, checksum %016x\n", flags.file, summary.objects,
+        summary.checksum);
   return summary.missing > 0 ? kDamaged : kSound;
 }
 
 }  // namespace
 
-void AddRestore(const CliCommand& paxosctl) {
+void AddRestore(System& system, const CliCommand& paxosctl) {
   const auto flags = std::make_shared<BackupFlags>();
   const CliCommand command = paxosctl.Add("restore", "Loads a backup into a running cluster");
   AddBackupFlags(command, flags.get());
   command.Footer(kRestoreFooter);
-  command.Runs([flags] { return ExitCode(Restore(*flags)); });
+  command.Runs([&system, flags] { return ExitCode(system, Restore(system, *flags)); });
 }
 
 }  // namespace paxosstore::admin

@@ -15,7 +15,8 @@ paxosstore_library(tools_paxsim_plain
   LINK tools_paxsim reports_real sim_calibrate sim_check_formats sim_real)
 foreach(variant "" "_planted")
   add_executable(paxsim${variant} main.cc)
-  target_link_libraries(paxsim${variant} PRIVATE tools_paxsim${variant} paxosstore::warnings)
+  target_link_libraries(paxsim${variant} PRIVATE tools_paxsim${variant} paxosctl_program${variant} paxosstored_program${variant}
+    paxosstore::warnings)
   paxosstore_precompile(paxsim${variant})
   paxosstore_use_jemalloc(paxsim${variant})
 endforeach()

@@ -142,7 +142,7 @@ bool TableStillHolds(const BugTable& before, const BugTable& after, uint64_t las
   const uint64_t found = ScoreOf(after).found;
   const auto lost_canaries = std::ranges::count_if(
       after, [](const auto& entry) { return entry.second.hits > 0 && !entry.second.found(); });
-  absl::PrintF("%d of %d bugs in core and storage found again (%d required); %d canaries missed\n",
+  absl::PrintF("%d of %d bugs in the product found again (%d required); %d canaries missed\n",
                found, ScoreOf(before).found, wanted, lost_canaries);
   return found >= wanted && lost_canaries == 0;
 }
@@ -201,11 +201,11 @@ void AddBugs(const CliCommand& app, const Invocation& invocation) {
   const auto flags = std::make_shared<BugsFlags>();
   const CliCommand bugs =
       app.Add("bugs",
-              "Measure which planted bugs the stock campaign finds in its first 2000 seeds. A\n"
+              "Measure which planted bugs the stock campaign finds in its first 3000 seeds. A\n"
               "planted bug is a deliberate mistake in the code, which only test builds contain.");
   bugs.Footer(
       "Seeds that found a bug before are tried first. Exit code 1: a seed fails without a bug, a\n"
-      "bug of --bug is missed, or less than 90 % of the bugs in core and storage are found.");
+      "bug of --bug is missed, or less than 90 % of the bugs in the product are found.");
   bugs.Texts("--bug", &flags->bugs, "Search only for these planted bugs");
   bugs.Number("--first-seed", &flags->search.first_seed, "Begin the search at this seed", 1,
               kMeasuredSeeds);

@@ -13,6 +13,7 @@
 #include "sim/calibrate/play_sources.h"
 #include "sim/calibrate/possible_fates.h"
 #include "sim/calibrate/volume.h"
+#include "sim/os/host.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {
@@ -62,7 +63,7 @@ void Print(const CalibrateFlags& flags, const calibrate::CalibrationResult& sum)
 }
 
 int PlayAll(const CalibrateFlags& flags, const std::string& folder) {
-  ProgressLine progress;
+  ProgressLine progress(sim::HostConsole(), sim::HostClock());
   calibrate::CalibrationResult sum;
   for (uint64_t seed = flags.seed; seed < flags.seed + flags.plays; ++seed) {
     const calibrate::Play play =

@@ -1,6 +1,5 @@
 // paxsim explore: runs every schedule of a small world.
 #include <algorithm>
-#include <chrono>
 #include <cstdio>
 #include <memory>
 #include <string>
@@ -9,6 +8,7 @@
 #include "net/console/progress_line.h"
 #include "reports/units.h"
 #include "scenarios/schedule_file.h"
+#include "sim/os/host.h"
 #include "sim/store/explore/explorer.h"
 #include "tools/paxsim/commands.h"
 
@@ -60,7 +60,7 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
     return Refuse(
         "--lost-disks: a single initial member does not start without its disk; lower --added");
   if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
-  ProgressLine progress(std::chrono::seconds(10));
+  ProgressLine progress(sim::HostConsole(), sim::HostClock(), Seconds(10));
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
     if (progress.IsDue()) progress.Show(ProgressText(so_far, progress.elapsed()));
     return so_far.states < flags.states_max;

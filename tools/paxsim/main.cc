@@ -1,6 +1,9 @@
 // paxsim: runs the store in the simulator. See `paxsim --help`.
 #include <string_view>
 
+#include "sim/store/run/run.h"
+#include "tools/paxosctl/program.h"
+#include "tools/paxosstored/program.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/store_hooks.h"
 
@@ -18,6 +21,10 @@ int main(int argc, char** argv) {
       "Runs a cluster of the store in one thread and in virtual time. A seed decides all faults.\n"
       "Oracles check that the store keeps its promises.",
       "paxsim");
+  const auto paxosstored = [](paxosstore::System& system, const std::vector<std::string>& flags) {
+    return paxosstore::RunPaxosstored(system, flags, "simulated");
+  };
+  paxosstore::sim::SetNodePrograms({paxosstored, paxosstore::admin::RunPaxosctl});
   const Invocation invocation{argv[0], argv};
   StoreHooks hooks(invocation);
   const Program program{invocation.program, &hooks.subject(), &hooks};

@@ -120,6 +120,11 @@ std::optional<CommandHooks::ShownRun> StoreHooks::Show(const sim::Case& scenario
   sim::RunOptions options;
   options.guests = guests.empty() ? nullptr : &guests;
   options.history = !history_flags_.path.empty();
+  if (dump_.wanted() && drawn.level == sim::Level::kNodes) {
+    Refuse("--dump: the state of whole nodes cannot be printed (" + drawn.name +
+           " has level: \"nodes\"); --verbose shows their logs");
+    return std::nullopt;
+  }
   if (!dump_.Prepare(drawn.world.nodes, &options)) return std::nullopt;
   if (store.scenario().swarm) PrintDraw(drawn);
   for (const std::string& part : guests.Unjudged()) std::printf("not judged  %s\n", part.c_str());

@@ -39,6 +39,11 @@ absl::StatusOr<std::vector<sim::NamedCase>> StoreSubject::Find(
   const sim::StoreCase::GuestSource guests = GuestsOnDemand(flags_.guests);
   std::vector<sim::NamedCase> cases;
   for (auto& [path, scenario] : found) {
+    if (!flags_.guests.empty() && scenario.level == sim::Level::kNodes) {
+      if (names.empty()) continue;  // A campaign with guests runs the other built-in scenarios.
+      return absl::InvalidArgumentError("--guest: " + path +
+                                        " has level: \"nodes\", and whole nodes cannot be guests");
+    }
     cases.push_back(
         {path, std::make_shared<sim::StoreCase>(std::move(scenario), flags_.bug, guests)});
   }

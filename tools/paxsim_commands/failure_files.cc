@@ -9,6 +9,7 @@
 
 #include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
+#include "sim/os/host.h"
 #include "sim/os/replace_file.h"
 
 namespace paxosstore::paxsim {
@@ -60,7 +61,7 @@ bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::s
 }
 
 sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max) {
-  ProgressLine progress;
+  ProgressLine progress(sim::HostConsole(), sim::HostClock());
   sim::ShrinkOptions options;
   options.runs_max = runs_max;
   options.progress = [&](const std::string& step, uint64_t runs, const sim::FailureCase& best) {

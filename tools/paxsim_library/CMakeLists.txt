@@ -42,7 +42,7 @@ endfunction()
 
 add_custom_target(paxsim_library)
 set(objects "")
-foreach(target sim_test_cases paxsim_commands sim_properties)
+foreach(target sim_test_cases sim_system paxsim_commands sim_properties)
   paxsim_collect(${target})
 endforeach()
 paxsim_archive(paxsim ${objects})
@@ -57,7 +57,7 @@ install(DIRECTORY "${CMAKE_SOURCE_DIR}/sim/include/paxsim/" DESTINATION "${inclu
 # hide RapidCheck's rapidcheck.h.
 string(APPEND include /tree)
 foreach(folder core/runtime sim/campaign sim/check sim/disk sim/faults sim/kernel sim/machines sim/network sim/os sim/posix
-    sim/process sim/properties sim/run sim/shrink sim/streams sim/test sim/trace reports/campaign reports/trace
+    sim/process sim/properties sim/run sim/shrink sim/streams sim/system sim/test sim/trace reports/campaign reports/trace
     tools/command_line tools/paxsim_commands tools/paxsim_commands/campaign)
   file(GLOB headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.h")
   install(FILES ${headers} DESTINATION "${include}/${folder}" COMPONENT paxsim)

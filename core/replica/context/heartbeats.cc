@@ -80,8 +80,10 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   // The sender may need what this replica remembers about it before it can vote.
   if (beat.first || is_back) Send(from);
   // Record the log length even if the sender does not know all objects yet, because the votes that
-  // it has cast count.
-  if (generation == members_->generations->Of(from)) {
+  // it has cast count. But a replica with an empty disk may yet accept another disk of the sender
+  // as new, and must not then compare that disk's log with this one.
+  const bool is_empty = members_->generations->blank != 0 && !PLANTED_BUG(kEmptyDiskRemembersLogs);
+  if (generation == members_->generations->Of(from) && !is_empty) {
     members_->generations.LearnLogLength(from, beat.log_upto);
   }
   if (!members_->generations.rejoining() &&

@@ -71,6 +71,8 @@ void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   const Generation announced = std::max(generations.own, generations.Of(core_->seam.self));
   if (generations.knows_all && reply.known > announced && !PLANTED_BUG(kStaleDiskRejoinsAsIs))
     return heartbeats_->StopAsOutdated(from);
+  if (!reply.may_be_new && std::ranges::count(members_->groups.neighbours(), from) > 0)
+    attempt_->is_known_as_old = true;
   attempt_->replies[from] = {reply.known, reply.may_be_new, reply.own, reply.outdated};
   members_->generations.MeetEmptyDisk(from, reply.blank);
   members_->spoken_as.at(from) = reply.known;
@@ -95,18 +97,20 @@ void Rejoining::LearnOfOthers(NodeId from, const RejoinReply& reply) {
     store.RaiseDataFormat(reply.data_format).IgnoreError();
 }
 
+bool Rejoining::MayBootstrap() const {
+  const Generations& generations = *members_->generations;
+  return core_->seam.may_bootstrap && generations.blank != 0 &&
+         !generations.configuration.changed();
+}
+
 void Rejoining::CheckReplies() {
   const auto& replies = attempt_->replies;
   const auto may_be_new = [&](NodeId node) {
     return replies.contains(node) &&
            (replies.at(node).may_be_new || PLANTED_BUG(kEmptyDiskTakenForNew));
   };
-  const bool may_bootstrap =
-      core_->seam.may_bootstrap && !members_->generations->configuration.changed();
-  if (may_bootstrap && members_->generations->blank != 0 &&
-      std::ranges::all_of(members_->groups.neighbours(), may_be_new)) {
+  if (MayBootstrap() && std::ranges::all_of(members_->groups.neighbours(), may_be_new))
     return FinishAsNew();
-  }
   if (!std::ranges::all_of(Others(), [&](NodeId node) { return replies.contains(node); })) return;
   Generation newest;
   bool agreed = true;
@@ -211,6 +215,13 @@ void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
   // The sender may be the last node of a new cluster to start, so ask it without waiting for the
   // next timeout.
   if (generations.blank != 0 && !attempt_->replies.contains(from)) Ask(from);
+  // A replica that completes its rejoining forgets which empty disks it has met. So the sender must
+  // wait until this replica knows whether it is new. Otherwise a single lost disk during the
+  // bootstrap would look like two, and the cluster would never serve.
+  if (query.generation != Generation() && MayBootstrap() && !attempt_->is_known_as_old &&
+      !PLANTED_BUG(kRejoinsDuringBootstrap)) {
+    return;
+  }
   auto reply = std::make_shared<const Message>(MakeReply(from, query));
   if (query.generation < known || known == Generation()) return members_->Send(from, reply);
   if (known > generations.Of(from)) PutAside(from, known);

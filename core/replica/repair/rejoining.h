@@ -9,7 +9,8 @@
 // An empty disk may belong to a new cluster, or may replace a lost disk. It belongs to a new
 // cluster if each of the others has an empty disk itself, or had one when it learned of this one:
 // then no replica has voted before. So a new cluster starts when all of its replicas have met, and
-// never by mistake in the place of an old one.
+// never by mistake in the place of an old one. A replica that may still turn out to be new confirms
+// no new generation of another one.
 //
 // All others must answer. A replica that still relied on a forgotten promise could build on it
 // while this replica votes for something else. Objects that were not forgotten are served all the
@@ -84,6 +85,8 @@ class Rejoining {
     // The generation (count of data losses) that this replica announces; 0 while it is still asking
     // which one the others know.
     Generation generation;
+    // True once a reply has shown that this replica's disk is not the first one of its node.
+    bool is_known_as_old = false;
     struct Reply {
       // This replica's generation (count of data losses), as the replier knows it.
       Generation known;
@@ -110,6 +113,8 @@ class Rejoining {
   void AskAll();
   void Ask(NodeId node);
   void LearnOfOthers(NodeId from, const RejoinReply& reply);
+  // Returns true if this replica's empty disk could belong to a new cluster, judging by itself.
+  bool MayBootstrap() const;
   void CheckReplies();
   void Announce(Generation generation);
   bool HasCurrentReply(NodeId node) const;

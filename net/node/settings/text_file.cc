@@ -1,8 +1,6 @@
 #include "net/node/settings/text_file.h"
 
-#include <fstream>
 #include <memory>
-#include <sstream>
 #include <vector>
 
 #include "google/protobuf/descriptor.h"
@@ -42,14 +40,6 @@ std::string Line(const Message& message) {
 }
 
 }  // namespace
-
-absl::StatusOr<std::string> ReadText(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  std::ostringstream text;
-  text << in.rdbuf();
-  if (!in) return absl::NotFoundError(path + ": cannot be read");
-  return text.str();
-}
 
 absl::Status ReadFields(std::string_view text, const std::string& file, Message* message,
                         absl::FunctionRef<void(const FieldReader&)> bind) {

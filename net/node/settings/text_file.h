@@ -1,4 +1,4 @@
-// Settings files in the text format of Protocol Buffers.
+// Parses and prints the text of settings files, which is the text format of Protocol Buffers.
 #ifndef PAXOSSTORE_NET_NODE_SETTINGS_TEXT_FILE_H_
 #define PAXOSSTORE_NET_NODE_SETTINGS_TEXT_FILE_H_
 
@@ -7,14 +7,10 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
-#include "absl/status/statusor.h"
 #include "google/protobuf/message.h"
 #include "net/node/settings/fields.h"
 
 namespace paxosstore::settings {
-
-// Reads the whole file. NotFound with the path if it does not exist.
-absl::StatusOr<std::string> ReadText(const std::string& path);
 
 // Parses `text` into `*message`, then calls `bind` to read the fields. Returns InvalidArgument with
 // one line for each error; those lines use `file` as the file name.

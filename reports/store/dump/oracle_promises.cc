@@ -194,6 +194,64 @@ constexpr std::array kPromises = {
     PromiseRow{
         "something is acknowledged",
         "Some operation of a client is answered in every run, unless its scenario says otherwise."},
+    PromiseRow{"replies match their commands",
+               "Each command of a connection gets one reply, in the order of the commands and of "
+               "the shape that Redis gives it."},
+    PromiseRow{"pipelined commands run in order",
+               "The commands of one connection on one object take effect in the order in which "
+               "they were sent."},
+    PromiseRow{"watch sees every change",
+               "EXEC does not run if a watched key has changed since WATCH."},
+    PromiseRow{"not done is true",
+               "A command that was answered with \"not done\" has no effect, even if it was split "
+               "among several objects."},
+    PromiseRow{"acknowledged writes are read",
+               "A read returns the last acknowledged write of its key, or a later one."},
+    PromiseRow{
+        "a planned stop loses nothing",
+        "Without faults, a stop by SIGTERM or a change of members makes no outcome unknown."},
+    PromiseRow{"jobs are delivered once",
+               "Each element that was pushed to a queue is popped once, or is still in the queue."},
+    PromiseRow{"scans are complete and end",
+               "KEYS, SCAN and HSCAN return every name that existed throughout, and a scan ends "
+               "whichever nodes serve it."},
+    PromiseRow{"subscribers get every message",
+               "Between healthy nodes, a subscriber gets each message once and in order, or is "
+               "disconnected."},
+    PromiseRow{"publish follows earlier writes",
+               "A subscriber can read what the publisher wrote on the same connection before the "
+               "message."},
+    PromiseRow{"memory for a connection is bounded",
+               "A node pauses or closes a connection whose client does not read."},
+    PromiseRow{
+        "nothing runs before a login",
+        "If the node has a password, it executes no command of a client that has not logged in."},
+    PromiseRow{"a flood keeps no client out",
+               "Connections that never log in do not keep out a client that has the password."},
+    PromiseRow{"scripts get fresh times and numbers",
+               "Successive scripts see increasing times and different random numbers."},
+    PromiseRow{"a cut-off node sends clients away",
+               "A node without a majority ends blocked commands, and does not claim all slots."},
+    PromiseRow{"procedures end",
+               "Once the faults are over, each procedure of the operator completes."},
+    PromiseRow{"health is true",
+               "If `paxosctl health` exits with 0, all members are up, and any one of them may be "
+               "stopped."},
+    PromiseRow{"commands do what they say",
+               "A command of paxosctl that exits with 0 has done what it reports."},
+    PromiseRow{"commands succeed without faults",
+               "A valid command of paxosctl succeeds in a healthy cluster."},
+    PromiseRow{"backups and exports are complete",
+               "A backup, and an export or a recovery from a majority, hold every write that was "
+               "acknowledged before they began."},
+    PromiseRow{"mistakes are refused",
+               "A node that is set up wrongly serves no data, and a message names the cause."},
+    PromiseRow{"mistakes are harmless",
+               "After a mistake of the operator no client gets old or foreign data, and the "
+               "cluster recovers once the mistake is corrected."},
+    PromiseRow{"nodes exit only for a reason",
+               "A node exits only after a signal, its removal or an error of its disk, and it does "
+               "exit after SIGTERM."},
     PromiseRow{"check", "No assertion of the store's own code fails."},
 };
 

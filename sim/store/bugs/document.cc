@@ -13,7 +13,7 @@ constexpr const char* kDocumentHead =
 
 A planted bug is a deliberate mistake in this code, which only the simulation build contains.
 `core/base/planted_bugs.def` lists them. This page shows which of them the stock campaign (`paxsim campaign`, with all
-built-in scenarios) finds within at most 2,000 seeds. The authors of the simulator knew these bugs, so expect a lower
+built-in scenarios) finds within at most 3,000 seeds. The authors of the simulator knew these bugs, so expect a lower
 share for unknown ones.
 
 Do not edit this page. It is generated from `sim/store/bugs/table.json`, and a test compares the two.

@@ -96,7 +96,7 @@ BugScore ScoreOf(const BugTable& table, uint64_t last_seed) {
 
 std::string ScoreText(const BugScore& score) {
   const uint64_t permille = score.found * 1000 / std::max<uint64_t>(score.total, 1);
-  return absl::StrFormat("%d of %d planted bugs in core and storage (%d.%d %%)", score.found,
+  return absl::StrFormat("%d of %d planted bugs in the product (%d.%d %%)", score.found,
                          score.total, permille / 10, permille % 10);
 }
 

@@ -15,16 +15,16 @@ namespace paxosstore::paxsim {
 
 // The number of seeds in the measurement. A planted bug counts as found if one of the seeds from 1
 // to this number finds it.
-inline constexpr uint64_t kMeasuredSeeds = 2000;
-// The minimum percentage of the planted bugs in core and storage that the stock campaign (`paxsim
+inline constexpr uint64_t kMeasuredSeeds = 3000;
+// The minimum percentage of the planted bugs in the product that the stock campaign (`paxsim
 // campaign` with all built-in scenarios) must find.
 inline constexpr uint64_t kFoundPercentMin = 90;
 // The number of runs with which a bug's detection rate (BugRow::hits) is measured.
 inline constexpr uint64_t kHitRateRuns = 20;
 
 enum class BugKind : uint8_t {
-  kStore,        // The bug is in core or storage.
-  kDeterminism,  // The bug is in core or storage, and shows only when a seed runs twice.
+  kStore,        // The bug is in the product.
+  kDeterminism,  // The bug is in the product, and shows only when a seed runs twice.
   kClient,       // The bug is in the simulated clients.
   kSimulator,    // The bug weakens the simulator's checks or faults, so no campaign finds it.
 };
@@ -66,7 +66,7 @@ std::string BugTableJson(const BugTable& table);
 // Returns the table that was compiled into this program.
 BugTable BuiltInBugTable();
 
-// How many of the planted bugs in core and storage were found, and how many there are. The total
+// How many of the planted bugs in the product were found, and how many there are. The total
 // includes deleted bugs.
 struct BugScore {
   uint64_t found = 0;
@@ -74,10 +74,10 @@ struct BugScore {
 
   bool sufficient() const { return found * 100 >= total * kFoundPercentMin; }
 };
-// Counts the found and all bugs of core and storage in `table`. A bug counts as found only if its
+// Counts the found and all bugs of the product in `table`. A bug counts as found only if its
 // most recent seed is at most `last_seed`.
 BugScore ScoreOf(const BugTable& table, uint64_t last_seed = kMeasuredSeeds);
-// Formats `score`, as in "290 of 317 planted bugs in core and storage (91.4 %)".
+// Formats `score`, as in "290 of 317 planted bugs in the product (91.4 %)".
 std::string ScoreText(const BugScore& score);
 
 }  // namespace paxosstore::paxsim

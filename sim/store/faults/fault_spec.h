@@ -33,6 +33,11 @@ struct FaultSpec : FaultLimits {
   // length.
   FaultRate arbitrary_changes;
 
+  // The rates of the operator's procedures and mistakes, which need whole nodes. The lengths are
+  // unused.
+  FaultRate procedures;
+  FaultRate mistakes;
+
   // Network partitions: between two sets of nodes, in one direction only, or around one node.
   FaultRate partitions;
   // Periods in which all links lose, duplicate, reorder and delay frames.

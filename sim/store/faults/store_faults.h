@@ -36,6 +36,14 @@ inline constexpr FaultKind kMoveSlots("move slots", FaultKind::kEndsItself);
 // The operator requests one step of a membership change (Fault::detail, see NameOfStep) for the
 // node and the slot group number `amount`, whether or not that step is legal.
 inline constexpr FaultKind kAskChange("ask for a change", FaultKind::kEndsItself);
+// --- These kinds need whole nodes. Fault::detail names what happens, and Fault::amount selects
+// among its variants. ---
+
+// The operator follows a procedure of docs/OPERATIONS.md (sim/store/operator).
+inline constexpr FaultKind kProcedure("run procedure", FaultKind::kEndsItself);
+// The operator makes a mistake, and later corrects it (sim/store/mistakes).
+inline constexpr FaultKind kMistake("make mistake", FaultKind::kEndsItself);
+
 }  // namespace faults
 
 // All kinds of faults that the store's scenarios can contain.
@@ -91,12 +99,27 @@ inline constexpr FaultKind kStoreFaultKinds[] = {
     faults::kRemoveMember,
     faults::kMoveSlots,
     faults::kAskChange,
+    faults::kProcedure,
+    faults::kMistake,
 };
 
 // Returns true for the kinds that make the simulated operator change the members or move slots.
 inline bool ChangesMembers(FaultKind kind) {
   return kind == faults::kAddMember || kind == faults::kRemoveMember ||
          kind == faults::kMoveSlots || kind == faults::kAskChange;
+}
+
+inline bool NeedsWholeNodes(FaultKind kind) {
+  return kind == faults::kProcedure || kind == faults::kMistake;
+}
+
+// Returns true for the kinds that only runs at the level of shards can inject. Most of them need
+// oracles that read the disks, to tell the damage that the store survives from other damage.
+inline bool NeedsShards(FaultKind kind) {
+  const bool has_procedure = kind == faults::kWipeDisk || kind == faults::kReplaceMachine;
+  return (DamagesStorage(kind) && !has_procedure) || kind == faults::kReadErrors ||
+         kind == faults::kMisreads || kind == faults::kSnapshotDisk ||
+         kind == faults::kExchangeBuild || kind == faults::kAskChange;
 }
 
 // Returns "add", "remove" or "release": the Fault::detail of a kAskChange that requests this step.

@@ -19,6 +19,15 @@ uint32_t DrawDamageNodes(const FaultSpec& spec, const PlanFrame& frame,
   return nodes;
 }
 
+void PlanNamedAction(FamilyPlanner& family, const Spell& spell, FaultKind kind,
+                     std::span<const std::string_view> names) {
+  constexpr uint64_t kVariants = 1'000'000;
+  Fault fault{.at = spell.begin, .kind = kind, .node = family.DrawNode()};
+  fault.amount = static_cast<int64_t>(family.random.Below(kVariants));
+  fault.detail = names[family.random.Below(names.size())];
+  family.plan.push_back(std::move(fault));
+}
+
 }  // namespace
 
 FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, PlanFrame frame,
@@ -66,6 +75,9 @@ FaultPlan DrawPlan(uint64_t seed, const FaultSpec& spec, PlanFrame frame,
       SlowThreads(spec.slow_threads),
       {"planned stops", spec.planned_stops,
        EachSpell(PlanStartAndEnd, faults::kStopProcess, faults::kRestart)},
+      {"procedures", spec.procedures,
+       EachSpell(PlanNamedAction, faults::kProcedure, cluster.procedures)},
+      {"mistakes", spec.mistakes, EachSpell(PlanNamedAction, faults::kMistake, cluster.mistakes)},
   };
   frame.zones = cluster.groups > 0 && cluster.initial_members == 0;
   frame.members_change = cluster.initial_members > 0;

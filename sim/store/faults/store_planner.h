@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "sim/faults/planner.h"
 #include "sim/store/faults/fault_spec.h"
@@ -22,6 +23,8 @@ struct ClusterTraits {
   bool repair = false;
   // Whether disk damage may hit one node more than the cluster tolerates.
   bool majority_may_be_lost = false;
+  // The names from which faults of the kinds kProcedure and kMistake are drawn.
+  std::span<const std::string_view> procedures = {}, mistakes = {};
 };
 
 // Draws the random faults that `spec` describes, and returns them sorted by time. The result is a

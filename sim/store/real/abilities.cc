@@ -83,6 +83,10 @@ std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
       fault.kind == sim::faults::kBadLink || fault.kind == sim::faults::kAskChange) {
     return "only the simulator can inject it";
   }
+  if (sim::NeedsWholeNodes(fault.kind) ||
+      (means.whole_nodes && fault.kind == sim::faults::kWipeDisk)) {
+    return "only the simulator has an operator for it";
+  }
   switch (NeedsOf(fault.kind)) {
     case Needs::kNetwork:
       return means.network ? "" : "the nodes share one network";
@@ -140,9 +144,24 @@ std::vector<std::string> Adapt(const Means& means, sim::FaultPlan* plan) {
 
 std::vector<std::string> Differences(const sim::Scenario& scenario, const Means& means) {
   std::vector<std::string> lines;
-  if (scenario.workload.tagged_of_ten > 0 && scenario.workload.script.empty()) {
+  const sim::WorkloadSpec& workload = scenario.workload;
+  if (means.other_system && workload.tagged_of_ten > 0) {
+    lines.push_back("done as: requests of two commands: one after the other");
+  }
+  if (means.other_system && (means.whole_nodes || workload.use.transactions.numerator > 0 ||
+                             workload.use.pipelines.numerator > 0 || !workload.script.empty())) {
     lines.push_back(
-        "done as: requests of two commands: one after the other, because RESP has none");
+        "not done: transactions, pipelines, resp, operation: another system gets only random "
+        "single commands");
+  }
+  if (means.whole_nodes) {
+    lines.push_back(
+        "not done: the clients' oracles that need a time limit or a period without faults: a slow "
+        "machine would fail them");
+  }
+  if (scenario.node.host_names) lines.push_back("not done: host_names: nodes have only addresses");
+  if (!scenario.node.server.forward) {
+    lines.push_back("not done: forward: false: every node has to answer the final reads");
   }
   if (scenario.buggify.has_value()) {
     lines.push_back("not done: buggify: only the simulator's build has such places");

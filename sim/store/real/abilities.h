@@ -21,6 +21,9 @@ struct Means {
   // True if the nodes make system calls without the C library, as Go programs do, so that
   // LD_PRELOAD has no effect on them.
   bool without_libc = false;
+  // True if the scenario has the level "nodes". A wiped disk is then an operator's mistake, which
+  // the simulator makes only when the cluster can survive it.
+  bool whole_nodes = false;
 };
 
 // Returns true if the preloaded library (machine_faults.h) injects this kind of fault.

@@ -4,6 +4,7 @@
 
 #include "net/client/etcd_session.h"
 #include "net/client/tcp_stream.h"
+#include "net/system/real_system.h"
 #include "sim/store/real/etcd_requests.h"
 #include "sim/store/real/node_connection.h"
 
@@ -67,7 +68,7 @@ Answer EtcdConnection::Ask(const std::vector<std::string>& argv, Duration timeou
     return {Answer::Kind::kReply, *error};
   }
   if (!stream_.has_value() || !stream_->ok()) {
-    stream_.emplace(address_.host, address_.port, timeout);
+    stream_.emplace(net::RealSystem(), address_.host, address_.port, timeout);
     session_.emplace();
   }
   if (!stream_->ok()) return {};

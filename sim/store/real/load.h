@@ -1,46 +1,59 @@
-// All clients of a run, and the history that they record.
+// All clients of a run.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_LOAD_H_
 #define PAXOSSTORE_SIM_STORE_REAL_LOAD_H_
 
 #include <cstdint>
 #include <memory>
-#include <thread>
+#include <optional>
 #include <vector>
 
-#include "sim/store/real/real_client.h"
+#include "sim/kernel/judge.h"
+#include "sim/store/real/node_connection.h"
+#include "sim/store/real/shared_history.h"
+#include "sim/store/real/waits.h"
 #include "sim/store/run/scenario.h"
+#include "sim/store/workload/client_session.h"
 
 namespace paxosstore::paxsim::real {
 
-// Returns the actor id that the simulator gives its first client. Real clients use the same ids,
-// because their random choices are derived from them.
-uint32_t FirstClientActor(const sim::WorldOptions& world);
+// Returns the actor id of the first client in a run at the level of shards. Real clients use the
+// same ids, because their random choices are derived from them.
+inline uint32_t FirstClientActor(const sim::WorldOptions& world) {
+  return 1 + world.nodes * sim::PlacementOf(world).shards();
+}
 
+// The clients run in the background from the creation of this object until Stop or its destruction.
 class Load {
  public:
-  // Starts the clients and the clock of the run. `scenario` must outlive this.
-  Load(const sim::Scenario& scenario, uint64_t seed, const std::vector<Address>& nodes);
-  ~Load() { Stop(); }
+  // All pointers must outlive the load. Nobody else may use `history` until Stop has
+  // returned, except to read its clock.
+  struct Context {
+    const sim::Scenario* scenario;
+    uint64_t seed;
+    std::vector<Address> nodes;  // indexed by node id - 1
+    SharedHistory* history;
+  };
+  struct Totals {
+    sim::ClientCounters counters;
+    std::vector<Wait> waits;
+    // The first violation that an oracle of the clients has found.
+    std::optional<sim::Failure> failure = std::nullopt;
+  };
 
-  // Stops the clients, and blocks until each has finished its current operation.
-  void Stop();
+  virtual ~Load() = default;
 
-  Instant now() const { return history_.clock().now(); }
-  SharedHistory& history() { return history_; }
-  const sim::CommandMaker& commands() const { return commands_; }
-  // Returns the sum of all clients' counters. REQUIRES: Stop has returned.
-  sim::ClientCounters counters() const;
-  // Returns the periods in which clients waited for an answer. REQUIRES: Stop has returned.
-  std::vector<Wait> waits() const;
-
- private:
-  sim::Decisions decisions_;
-  const sim::CommandMaker commands_;
-  SharedHistory history_;
-  StopSignal stop_;
-  std::vector<std::unique_ptr<RealClient>> clients_;
-  std::vector<std::thread> threads_;
+  // Tells the clients that all faults have ended, and that each of `members` serves.
+  virtual void ExpectAnswers(std::vector<NodeId> members) = 0;
+  // Lets the clients finish their current operations, and stops them. Blocks until then. Call it
+  // at most once.
+  virtual Totals Stop() = 0;
 };
+
+// Starts the clients of PaxosStore nodes. They are the simulator's RESP clients (sim/store/clients)
+// on one real event loop.
+std::unique_ptr<Load> StartRespLoad(const Load::Context& context);
+// Starts the clients of another system (real_client.h), each on a thread of its own.
+std::unique_ptr<Load> StartPlainLoad(const Load::Context& context);
 
 }  // namespace paxosstore::paxsim::real
 

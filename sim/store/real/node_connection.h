@@ -18,6 +18,7 @@ struct Address {
   std::string host;
   uint16_t port = 0;
   Protocol protocol = Protocol::kResp;
+  std::string password = {};  // the password of the RESP user "default", or empty for none
 };
 
 struct Answer {

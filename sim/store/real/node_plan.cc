@@ -8,16 +8,14 @@
 #include "absl/strings/str_replace.h"
 #include "core/base/status_macros.h"
 #include "core/paxos/group.h"
-#include "net/node/config.pb.h"
-#include "net/node/settings/shard_settings.h"
-#include "net/node/settings/text_file.h"
+#include "sim/store/nodes/node_file.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
 
-// Every node has a host of its own, so all use the same ports.
-constexpr uint16_t kClientPort = 7001;
-constexpr uint16_t kPeerPort = 8001;
+using sim::kClientPort;
+using sim::kPeerPort;
+
 constexpr char kKey[] = "only for the nodes of a test on one machine\n";
 
 absl::StatusOr<NodePlan> PlaceOf(const std::string& folder, size_t number,
@@ -33,34 +31,23 @@ absl::StatusOr<NodePlan> PlaceOf(const std::string& folder, size_t number,
   return absl::UnavailableError(plan.data + ": cannot be created: " + error.message());
 }
 
-std::string ConfigText(const sim::Scenario& scenario, const std::vector<std::string>& hosts,
-                       size_t self, const std::string& data) {
-  config::Config config;
-  config.set_cluster("paxsim");
-  config.set_self(static_cast<uint32_t>(self));
-  config.set_data_dir(data);
-  for (size_t i = 0; i < hosts.size(); ++i) {
-    config::Node* node = config.add_nodes();
-    node->set_id(static_cast<uint32_t>(i + 1));
-    node->set_host(hosts[i]);
-    node->set_peer_port(kPeerPort);
-    node->set_resp_port(kClientPort);
-    if (sim::HasZones(scenario.world))
-      node->set_zone(sim::ZonesOf(scenario.world).at(NodeId(node->id())));
+std::string ConfigOfNode(const sim::Scenario& scenario, const std::vector<std::string>& hosts,
+                         size_t self, const std::string& data) {
+  const sim::WorldOptions& world = scenario.world;
+  sim::NodeFile file{"paxsim", NodeId(static_cast<uint32_t>(self)), {}};
+  file.data_dir = data;
+  for (NodeId node(1); node.value() <= hosts.size(); node = node.Next()) {
+    file.nodes.push_back(
+        {node, hosts[node.value() - 1], sim::HasZones(world) ? sim::ZonesOf(world).at(node) : ""});
   }
   // List the initial members zone by zone.
-  const size_t initial_members = scenario.world.initial_members,
-               zones = initial_members > kReplicasMax ? Placement::kZones : 1;
-  for (size_t zone = 0; zone < zones; ++zone) {
-    for (size_t i = zone; i < initial_members; i += zones)
-      config.add_initial_members(static_cast<uint32_t>(i + 1));
+  const uint32_t zones = world.initial_members > kReplicasMax ? Placement::kZones : 1;
+  for (uint32_t zone = 0; zone < zones; ++zone) {
+    for (uint32_t i = zone; i < world.initial_members; i += zones)
+      file.initial_members.emplace_back(i + 1);
   }
-  sim::WorldOptions world = scenario.world;
-  config.set_shards(world.shards);
-  settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},
-                      {&world.shard, &world.store, &world.engines});
   return "# Node " + std::to_string(self) + " of the scenario " + scenario.name + "\n" +
-         settings::WriteLines(config);
+         sim::ConfigText(file, world, RealNodeOptions(scenario));
 }
 
 absl::Status WritePrivately(const std::string& path, const std::string& text) {
@@ -90,6 +77,12 @@ std::string EtcdCommand(const std::vector<std::string>& hosts) {
 
 }  // namespace
 
+sim::NodeOptions RealNodeOptions(const sim::Scenario& scenario) {
+  sim::NodeOptions options = scenario.node;
+  options.server.forward = true;
+  return options;
+}
+
 absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
                                                 const std::string& binary,
                                                 const std::string& other_binary,
@@ -100,11 +93,13 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
     ASSIGN_OR_RETURN(NodePlan plan, PlaceOf(folder, self, hosts[self - 1]));
     const std::string path = plan.folder + "/node.textproto";
     // The store must create its data directory itself: an existing empty one may be a lost disk.
-    RETURN_IF_ERROR(WritePrivately(path, ConfigText(scenario, hosts, self, plan.data + "/store")));
+    RETURN_IF_ERROR(
+        WritePrivately(path, ConfigOfNode(scenario, hosts, self, plan.data + "/store")));
     // The other binary may be a version without support for cluster secrets.
     RETURN_IF_ERROR(WritePrivately(plan.folder + "/cluster.secret",
                                    std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
     plan.argv = {binary, "--config", path, "--any-size"};
+    plan.address.password = scenario.node.server.password;
     plan.other_binary = other_binary;
     plan.is_initial_member =
         scenario.world.initial_members == 0 || self <= scenario.world.initial_members;

@@ -32,6 +32,10 @@ struct NodePlan {
   std::vector<SlotSet> movables;
 };
 
+// Returns the scenario's options for real nodes. These always forward requests, because each of
+// them has to answer the final reads.
+sim::NodeOptions RealNodeOptions(const sim::Scenario& scenario);
+
 // Creates the directories `folder`/node-1 ..., writes a configuration file with the scenario's
 // settings into each, and returns how to start the nodes. Node i has the address hosts[i - 1]. If
 // `other_binary` is not empty, it replaces `binary` at every second start of a node.

@@ -72,8 +72,10 @@ void Operator::Begin() {
             : plan.movables[static_cast<size_t>(order.amount) % plan.movables.size()];
     words.insert(words.end(), {"--slots", ToString(slots)});
   }
-  paxosctl_ =
-      std::make_unique<Process>(ProgramStart{words, {}, plan.folder, log(), /*network=*/-1});
+  std::vector<std::string> environment;
+  if (!plan.address.password.empty()) environment = {"REDISCLI_AUTH=" + plan.address.password};
+  paxosctl_ = std::make_unique<Process>(
+      ProgramStart{words, environment, plan.folder, log(), /*network=*/-1});
 }
 
 }  // namespace paxosstore::paxsim::real

@@ -69,6 +69,7 @@ absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& sce
   means.network = !machines.networks.empty();
   means.other_system = !options.system.empty();
   means.without_libc = etcd;
+  means.whole_nodes = scenario.level == sim::Level::kNodes;
   means.preloaded = std::filesystem::exists(options.preloaded);
   means.disks =
       means.network && FillsDisks(faults) && MountDisks(nodes, SmallDiskBytes(scenario.world)).ok();

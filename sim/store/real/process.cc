@@ -33,6 +33,8 @@ std::vector<char*> Pointers(const std::vector<std::string>& words, char** more) 
   const int log = ::open(start.log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
   ::dup2(log, STDOUT_FILENO);
   ::dup2(log, STDERR_FILENO);
+  // A child that inherited a client's socket would keep its connection open.
+  ::close_range(STDERR_FILENO + 1, ~0u, CLOSE_RANGE_CLOEXEC);
   const bool there = start.network < 0 || ::setns(start.network, CLONE_NEWNET) == 0;
   if (there && ::chdir(start.folder.c_str()) == 0) ::execvpe(argv[0], argv, environment);
   const char* why = ::strerror(errno);

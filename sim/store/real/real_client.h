@@ -1,5 +1,6 @@
-// One client of real nodes, in a thread of its own. It draws the operations that a simulated client
-// (sim/store/workload/client.h) draws for the same seed, with the limitations of a Redis client:
+// One client of a system other than PaxosStore, in a thread of its own. It draws the plain
+// operations that a simulated client (sim/store/workload/client.h) draws for the same seed, but
+// uses only what every such system has:
 //
 // - Requests have no ids. A write whose outcome is unknown is not sent again; a read is.
 // - There are no transactions. Two commands that are one request in the simulator are two here.
@@ -13,6 +14,7 @@
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/stop_signal.h"
+#include "sim/store/real/waits.h"
 #include "sim/store/workload/client.h"
 #include "sim/store/workload/client_draws.h"
 #include "sim/store/workload/command_maker.h"
@@ -28,13 +30,6 @@ struct ClientContext {
   uint32_t first_actor;  // the simulator's actor id for client 1; it keys the random choices
   SharedHistory* history;
   const StopSignal* stop;
-};
-
-// A period in which a client waited for an answer.
-struct Wait {
-  Instant from;
-  Instant to;
-  NodeId node;  // the first node that the client asked
 };
 
 class RealClient {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "net/client/resp_client.h"
+#include "net/system/real_system.h"
 #include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
@@ -38,11 +39,14 @@ class RespConnection final : public NodeConnection {
 Answer RespConnection::Ask(const std::vector<std::string>& argv, Duration timeout) {
   std::vector<net::RespClient::Words> requests;
   if (!client_.has_value() || !client_->ok()) {
-    client_.emplace(address_.host, address_.port, timeout, net::RespClient::Version::kResp3);
+    client_.emplace(net::RealSystem(), address_.host, address_.port, timeout,
+                    net::RespClient::Version::kResp3);
     if (!client_->ok()) return {};
     // RESP3 distinguishes maps from arrays. A server without RESP3 rejects HELLO and continues with
     // RESP2.
     requests.push_back({"HELLO", "3"});
+    if (!address_.password.empty())
+      requests.back().insert(requests.back().end(), {"AUTH", "default", address_.password});
   }
   requests.push_back(argv);
   client_->set_timeout(timeout);

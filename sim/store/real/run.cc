@@ -9,6 +9,7 @@
 
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
+#include "sim/os/host.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/interruption.h"
@@ -29,11 +30,13 @@ constexpr size_t kLogLinesShown = 15;
 
 class RealRun {
  public:
-  RealRun(const sim::Scenario& scenario, uint64_t seed, Testbed* room)
+  RealRun(const sim::Scenario& scenario, uint64_t seed, const RealOptions& options, Testbed* room)
       : scenario_(scenario),
         testbed_(room),
-        load_(scenario, seed, room->Addresses(room->cluster().nodes())),
-        judge_([this] { return sim::Moment{load_.now()}; }) {}
+        history_(scenario.workload.objects),
+        load_((options.system.empty() ? StartRespLoad : StartPlainLoad)(
+            {&scenario, seed, room->Addresses(room->cluster().nodes()), &history_})),
+        judge_([this] { return sim::Moment{now()}; }) {}
 
   void Faults();
   void Calm();
@@ -41,6 +44,7 @@ class RealRun {
   RealReport Finish(uint64_t seed, uint64_t budget);
 
  private:
+  Instant now() const { return history_.clock().now(); }
   void ShowPhase(const std::string& phase);
   void PassUntil(Instant end, const char* what);
   void WaitForChanges();
@@ -52,9 +56,11 @@ class RealRun {
 
   const sim::Scenario& scenario_;
   Testbed* const testbed_;
-  ProgressLine progress_;
+  ProgressLine progress_{sim::HostConsole(), sim::HostClock()};
   std::string phase_;  // the phase that was shown last
-  Load load_;
+  SharedHistory history_;
+  std::unique_ptr<Load> load_;  // null once the clients have stopped
+  Load::Totals totals_;
   sim::Judge judge_;
   RealReport report_;
 };
@@ -62,12 +68,12 @@ class RealRun {
 void RealRun::ShowPhase(const std::string& phase) {
   if (std::exchange(phase_, phase) == phase && !progress_.IsDue()) return;
   const Duration whole = scenario_.fault_time + scenario_.grace + scenario_.calm_time;
-  progress_.Show(phase, static_cast<double>(load_.now().ns) / static_cast<double>(whole.ns + 1));
+  progress_.Show(phase, static_cast<double>(now().ns) / static_cast<double>(whole.ns + 1));
 }
 
 void RealRun::PassUntil(Instant end, const char* what) {
-  while (load_.now() < end && !Interrupted()) {
-    testbed_->Step(load_.now());
+  while (now() < end && !Interrupted()) {
+    testbed_->Step(now());
     ShowPhase(what);
     std::this_thread::sleep_for(kStep);
   }
@@ -79,9 +85,11 @@ void RealRun::Calm() {
   testbed_->Heal();
   WaitForChanges();
   WaitUntilAllServe();
+  if (report_.serves_again.has_value())
+    load_->ExpectAnswers(testbed_->injector().changes().members());
   PassUntil(Instant{} + scenario_.fault_time + scenario_.grace + scenario_.calm_time,
             "clients, no faults");
-  load_.Stop();
+  totals_ = std::exchange(load_, nullptr)->Stop();
   if (const std::optional<ShardStats> counters = AskForCounters(Members())) {
     report_.figures = Figures{*counters, testbed_->CountSyncs(), {}};
   }
@@ -89,9 +97,9 @@ void RealRun::Calm() {
 
 void RealRun::WaitForChanges() {
   const Operator& changes = testbed_->injector().changes();
-  const Instant deadline = load_.now() + kServeMax;
-  while (!changes.idle() && load_.now() < deadline && !Interrupted()) {
-    PassUntil(load_.now() + Milliseconds(50), "members change");
+  const Instant deadline = now() + kServeMax;
+  while (!changes.idle() && now() < deadline && !Interrupted()) {
+    PassUntil(now() + Milliseconds(50), "members change");
   }
   if (changes.idle()) return;
   judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
@@ -100,24 +108,24 @@ void RealRun::WaitForChanges() {
 void RealRun::JudgeSilence(const std::string& oracle, const std::string& what) {
   // The judge keeps only one failure, and an allowed failure must not hide a wrong answer.
   if (MayFail(scenario_, oracle)) {
-    report_.run.allowed_failure = sim::Failure{oracle, what, {load_.now()}};
+    report_.run.allowed_failure = sim::Failure{oracle, what, {now()}};
   } else if (MajorityUndamaged(testbed_->injector().done(), scenario_)) {
     judge_.Fail(oracle, what);
   } else {
     report_.run.allowed_failure =
-        sim::Failure{oracle, "too many disks were damaged; " + what, {load_.now()}};
+        sim::Failure{oracle, "too many disks were damaged; " + what, {now()}};
   }
 }
 
 void RealRun::WaitUntilAllServe() {
-  const Instant healed = load_.now();
+  const Instant healed = now();
   std::optional<NodeId> silent = testbed_->FindSilent();
-  while (silent.has_value() && load_.now() < healed + kServeMax && !Interrupted()) {
-    PassUntil(load_.now() + Milliseconds(50), "nodes restart");
+  while (silent.has_value() && now() < healed + kServeMax && !Interrupted()) {
+    PassUntil(now() + Milliseconds(50), "nodes restart");
     silent = testbed_->FindSilent();
   }
   if (!silent.has_value()) {
-    report_.serves_again = load_.now() - healed;
+    report_.serves_again = now() - healed;
     return;
   }
   JudgeSilence("progress after healing",
@@ -129,12 +137,13 @@ void RealRun::WaitUntilAllServe() {
 
 void RealRun::ReadBack() {
   if (judge_.failed() || !report_.serves_again.has_value()) return;
-  FinalReads reads(Members(), &load_.commands(), &load_.history());
-  const Instant deadline = load_.now() + std::max(scenario_.convergence_max, kServeMax);
-  for (uint32_t object = 0; object < load_.history().whole().objects(); ++object) {
-    if (load_.history().whole().of(object).empty() || Interrupted()) continue;
+  const sim::CommandMaker commands(&scenario_.workload);
+  FinalReads reads(Members(), &commands, &history_);
+  const Instant deadline = now() + std::max(scenario_.convergence_max, kServeMax);
+  for (uint32_t object = 0; object < history_.whole().objects(); ++object) {
+    if (history_.whole().of(object).empty() || Interrupted()) continue;
     ShowPhase("reading everything back from each node");
-    testbed_->Step(load_.now());
+    testbed_->Step(now());
     const std::optional<FinalReads::Difference> difference = reads.FindDifference(object, deadline);
     if (!difference.has_value()) continue;
     if (difference->silence) {
@@ -151,28 +160,27 @@ RealReport RealRun::Finish(uint64_t seed, uint64_t budget) {
   sim::RunReport& run = report_.run;
   run.scenario = scenario_.name;
   run.seed = seed;
-  run.ended_at = load_.now();
+  run.ended_at = now();
   run.nodes = scenario_.world.nodes;
   run.starts = testbed_->cluster().starts();
-  run.clients = load_.counters();
+  run.clients = totals_.counters;
   run.faults = testbed_->injector().counts();
   run.network = testbed_->links();
-  run.history = SplitByKey(Record(load_.history().whole(), ObjectNames(scenario_.workload)));
+  run.history = SplitByKey(Record(history_.whole(), ObjectNames(scenario_.workload)));
   if (report_.figures.has_value()) report_.figures->took = TimesOf(*run.history);
-  const auto wall = std::chrono::system_clock::now().time_since_epoch();
-  const auto began = wall - std::chrono::nanoseconds(load_.now().ns);
-  AddWallTimes(testbed_->injector().done(), began / std::chrono::milliseconds(1), &*run.history);
+  AddWallTimes(testbed_->injector().done(), history_.clock().WallAt(Instant{}).ms, &*run.history);
   run.history->scenario = scenario_.name;
   run.history->seed = seed;
   ShowPhase("checking the history");
   report_.undecided = CheckHistory(*run.history, budget, &judge_);
-  run.failure = judge_.failure();
-  if (run.failure.has_value() && MayFail(scenario_, run.failure->oracle)) {
-    run.allowed_failure = std::exchange(run.failure, std::nullopt);
+  // A failure that the clients have found takes precedence, because the other checks come later.
+  for (const std::optional<sim::Failure>& failure : {judge_.failure(), totals_.failure}) {
+    if (!failure.has_value()) continue;
+    (MayFail(scenario_, failure->oracle) ? run.allowed_failure : run.failure) = failure;
   }
   const std::vector<AppliedFault> injections =
       AppliedFaultsOf(testbed_->injector().done(), run.nodes, Instant{} + scenario_.fault_time);
-  report_.waits = LongestWaits(injections, load_.waits());
+  report_.waits = LongestWaits(injections, totals_.waits);
   report_.vitals = testbed_->vitals();
   for (const NodeId node : testbed_->cluster().nodes()) {
     report_.ends.push_back(testbed_->cluster().ends(node));
@@ -215,7 +223,7 @@ absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t se
   ASSIGN_OR_RETURN(const std::unique_ptr<Testbed> room, PrepareTestbed(scenario, seed, options));
   const InterruptionGuard guard;
   RETURN_IF_ERROR(StartNodes(*room));
-  RealRun run(scenario, seed, room.get());
+  RealRun run(scenario, seed, options, room.get());
   run.Faults();
   run.Calm();
   run.ReadBack();

@@ -1,7 +1,8 @@
-// A thread-safe wrapper of History, for runs in which each client has its own thread.
+// A thread-safe wrapper of History, with the clock of the run.
 #ifndef PAXOSSTORE_SIM_STORE_REAL_SHARED_HISTORY_H_
 #define PAXOSSTORE_SIM_STORE_REAL_SHARED_HISTORY_H_
 
+#include <algorithm>
 #include <cstdint>
 #include <mutex>
 #include <utility>
@@ -22,6 +23,14 @@ class SharedHistory {
     const std::lock_guard lock(mutex_);
     return ClientId(++names_);
   }
+  // Makes NewName skip the ids in operations that were recorded through whole().
+  void SkipUsedNames() {
+    const std::lock_guard lock(mutex_);
+    for (uint32_t object = 0; object < history_.objects(); ++object) {
+      for (const sim::Operation& operation : history_.of(object))
+        names_ = std::max(names_, operation.client.value());
+    }
+  }
   Handle Start(uint32_t object, ClientId client, uint64_t sequence, model::Command command) {
     const std::lock_guard lock(mutex_);
     return history_.Start(object, client, sequence, {std::move(command)}, clock_.now());
@@ -37,8 +46,8 @@ class SharedHistory {
                                 : history_.EndNotDone(handle, clock_.now());
   }
   const Stopwatch& clock() const { return clock_; }
-  // Returns the underlying history, without locking. REQUIRES: no client is running.
-  const sim::History& whole() const { return history_; }
+  // Returns the underlying history, without locking. REQUIRES: no other thread uses it.
+  sim::History& whole() { return history_; }
 
  private:
   const Stopwatch clock_;

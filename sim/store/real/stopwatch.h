@@ -14,6 +14,11 @@ class Stopwatch {
     const auto passed = std::chrono::steady_clock::now() - began_;
     return Instant{std::chrono::duration_cast<std::chrono::nanoseconds>(passed).count()};
   }
+  // Returns the wall-clock time at `time`, by the current setting of the machine's clock.
+  WallTime WallAt(Instant time) const {
+    const auto wall = std::chrono::system_clock::now().time_since_epoch();
+    return {(wall - std::chrono::nanoseconds((now() - time).ns)) / std::chrono::milliseconds(1)};
+  }
 
  private:
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();

@@ -7,11 +7,17 @@
 
 #include "sim/campaign/wait_row.h"
 #include "sim/store/real/applied_faults.h"
-#include "sim/store/real/real_client.h"
 
 namespace paxosstore::paxsim::real {
 
 using sim::WaitRow;
+
+// A period in which a client waited for an answer.
+struct Wait {
+  Instant from;
+  Instant to;
+  NodeId node;  // the first node that the client asked
+};
 
 // Returns the clients' longest waits for an answer, grouped by the fault that overlapped them: one
 // row for no fault, one for each kind in `faults`, and one for several faults at once, if any.

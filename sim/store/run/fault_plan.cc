@@ -1,6 +1,9 @@
 #include "sim/store/run/fault_plan.h"
 
+#include "sim/store/faults/store_faults.h"
 #include "sim/store/faults/store_planner.h"
+#include "sim/store/mistakes/mistakes.h"
+#include "sim/store/operator/procedures.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -14,7 +17,10 @@ FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed) {
       seed, scenario.faults,
       {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes, scenario.world.link},
       {scenario.world.initial_members, CountMovables(scenario.world), scenario.world.store.repair,
-       scenario.world.majority_may_be_lost});
+       scenario.world.majority_may_be_lost, ProcedureNames(), MistakeNames()});
+  // Families such as the aimed faults draw from all kinds.
+  if (scenario.level == Level::kNodes)
+    std::erase_if(plan, [](const Fault& fault) { return NeedsShards(fault.kind); });
   plan.insert(plan.end(), scenario.events.begin(), scenario.events.end());
   SortPlan(plan);
   return plan;

@@ -49,6 +49,10 @@ struct RunOptions {
   std::function<void(World&)> at_end;
 };
 
+// Supplies the programs that runs at Level::kNodes start. A binary calls this once, before any such
+// run.
+void SetNodePrograms(NodePrograms programs);
+
 RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options = {});
 
 // Returns an explicit version of the scenario: the settings, faults and client operations that the

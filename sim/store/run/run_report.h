@@ -75,6 +75,9 @@ struct RunReport {
   // A binary log of all events and random draws, for finding where two runs differ. Empty unless
   // RunOptions::record is true.
   std::string trace_log;
+  // How often each procedure and each mistake of the operator ran to its end. Empty unless the run
+  // is at Level::kNodes.
+  Counts completed;
 };
 
 }  // namespace paxosstore::sim

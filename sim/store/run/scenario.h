@@ -12,6 +12,7 @@
 #include "sim/kernel/decisions.h"
 #include "sim/store/faults/fault_spec.h"
 #include "sim/store/faults/store_faults.h"
+#include "sim/store/nodes/node_options.h"
 #include "sim/store/oracles/latency_bound.h"
 #include "sim/store/probe/probe_options.h"
 #include "sim/store/run/repair_spec.h"
@@ -20,8 +21,18 @@
 
 namespace paxosstore::sim {
 
+// How much of a node runs in the simulator.
+enum class Level : uint8_t {
+  // Only the shards run. Clients call them directly, and oracles see every message and disk write.
+  kShards,
+  // The programs paxosstored and paxosctl run. Clients speak RESP, and oracles see what they see.
+  kNodes,
+};
+
 struct Scenario {
   std::string name;
+  Level level = Level::kShards;
+  NodeOptions node;  // These options apply only at Level::kNodes.
   // The simulated cluster: its nodes, links, disks and settings. WorldOptions::objects is derived
   // from `workload`.
   WorldOptions world;

@@ -6,7 +6,9 @@
 #include "sim/kernel/buggify.h"
 #include "sim/kernel/decisions.h"
 #include "sim/network/sim_network.h"
+#include "sim/store/clients/purposes.h"
 #include "sim/store/workload/client_draws.h"
+#include "sim/system/threads.h"
 
 namespace paxosstore::sim {
 
@@ -20,6 +22,9 @@ inline constexpr Purpose kStorePurposes[] = {
     kPurposesOfDraws[0],   kPurposesOfDraws[1],   kPurposesOfDraws[2],    kPurposesOfDraws[3],
     kPurposesOfDraws[4],
 };
+
+// The further purposes that a scenario with whole nodes can restrict.
+inline constexpr Purpose kNodePurposes[] = {purposes::kClientManner, purposes::kThreadDelay};
 
 }  // namespace paxosstore::sim
 

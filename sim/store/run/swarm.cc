@@ -15,14 +15,20 @@ void DrawBuggify(RandomStream& random, Scenario* scenario) {
 struct SwarmPart {
   std::string_view stream;
   void (*draw)(RandomStream&, Scenario*);
+  std::optional<Level> only = std::nullopt;  // the level of the runs that have this part
 };
 
 constexpr SwarmPart kSwarmParts[] = {
-    {"swarm cluster", DrawCluster},   {"swarm clients", DrawClients},
-    {"swarm commands", DrawCommands}, {"swarm settings", DrawSettings},
-    {"swarm storage", DrawStorage},   {"swarm faults", DrawFaults},
-    {"swarm stalls", DrawFocus},      {"swarm end phases", DrawEndPhases},
+    {"swarm cluster", DrawCluster},
+    {"swarm clients", DrawClients},
+    {"swarm commands", DrawCommands},
+    {"swarm settings", DrawSettings},
+    {"swarm storage", DrawStorage},
+    {"swarm faults", DrawFaults},
+    {"swarm stalls", DrawFocus, Level::kShards},
+    {"swarm end phases", DrawEndPhases, Level::kShards},
     {"swarm buggify", DrawBuggify},
+    {"swarm whole nodes", DrawWholeNodes, Level::kNodes},
 };
 
 }  // namespace
@@ -32,6 +38,7 @@ Scenario DrawSwarm(const Scenario& scenario, uint64_t seed) {
   if (!scenario.swarm) return drawn;
   drawn.swarm = false;  // A second draw would make another scenario.
   for (const SwarmPart& part : kSwarmParts) {
+    if (part.only.value_or(scenario.level) != scenario.level) continue;
     RandomStream random(SubSeed(seed, part.stream), nullptr);
     part.draw(random, &drawn);
   }

@@ -22,6 +22,8 @@ void DrawFaults(RandomStream& random, Scenario* scenario);
 // (swarm_focus.h).
 void DrawFocus(RandomStream& random, Scenario* scenario);
 void DrawEndPhases(RandomStream& random, Scenario* scenario);
+// Fits what the other parts have drawn to Level::kNodes, and draws what only that level has.
+void DrawWholeNodes(RandomStream& random, Scenario* scenario);
 
 }  // namespace paxosstore::sim
 

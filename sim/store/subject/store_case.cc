@@ -94,6 +94,7 @@ RunResult ResultOf(RunReport report) {
   result.sometimes = std::move(report.sometimes);
   result.counters = {{kEntriesCounter, report.entries_chosen},
                      {kProbedImagesCounter, report.probed_images}};
+  AddCounts(report.completed, &result.counters);
   result.conditions = std::move(report.conditions);
   if (report.tape.has_value()) result.choices = std::move(report.tape->made);
   result.trace_log = std::move(report.trace_log);

@@ -4,6 +4,7 @@
 
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/run/store_purposes.h"
 #include "sim/store/subject/store_case.h"
 
 namespace paxosstore::sim {
@@ -18,6 +19,12 @@ constexpr Purpose kByChance[] = {
     purposes::kRetryPause,  purposes::kClientDelay,    purposes::kSyncTime,
     purposes::kDelay,       PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
     PurposeOf(Draw::kSweep)};
+
+// Whole nodes first lose the misbehaviour of their clients and the delays between their threads.
+constexpr Purpose kByChanceInNodes[] = {
+    purposes::kClientManner, purposes::kThreadDelay, purposes::kReorder,    purposes::kDuplicate,
+    purposes::kLoss,         purposes::kFailedSync,  purposes::kCrashNames, purposes::kCrashPages,
+    purposes::kSyncTime,     purposes::kDelay};
 
 void KeepThreeNodes(Scenario& s) {
   s.world.nodes = 3;
@@ -39,7 +46,10 @@ Case::Simplification StoreCase::Changing(std::function<void(Scenario&)> change) 
   return [change = std::move(change)](Case& c) { change(static_cast<StoreCase&>(c).scenario_); };
 }
 
-std::span<const Purpose> StoreCase::RemovableChoices() const { return kByChance; }
+std::span<const Purpose> StoreCase::RemovableChoices() const {
+  if (scenario_.level == Level::kNodes) return kByChanceInNodes;
+  return kByChance;
+}
 
 // Each change resets one group of the settings that the scenario or the swarm chose.
 std::vector<Case::Simplification> StoreCase::Simplifications(const Failure&) const {
@@ -47,6 +57,12 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure&) con
   const auto set = [&all](void (*change)(Scenario&)) { all.push_back(Changing(change)); };
   set([](Scenario& s) { s.world.shards = 1; });
   set([](Scenario& s) { s.buggify.reset(); });
+  if (scenario_.level == Level::kNodes) {
+    set([](Scenario& s) { s.node.threads = 1; });
+    set([](Scenario& s) { s.node.host_names = false; });
+    set([](Scenario& s) { s.node.socket_buffer_bytes = NodeOptions().socket_buffer_bytes; });
+    set([](Scenario& s) { s.node.server = {}; });
+  }
   set([](Scenario& s) { s.probe = {}; });
   set([](Scenario& s) { s.failover = false; });
   if (scenario_.world.nodes > 3) set(KeepThreeNodes);

@@ -58,7 +58,7 @@ bool Names(std::string_view text, std::string_view name) {
 }  // namespace
 
 void FailureRecorder::Hear(const Report& report) {
-  if (book_->world().judge().failed()) return;
+  if (book_->judge().failed()) return;
   last_ = report;
   heard_ = book_->Now();
 }
@@ -112,7 +112,7 @@ void FailureRecorder::MarkNamedOperations(TracedFailure* traced) {
 }
 
 void FailureRecorder::ExplainHistory(TracedFailure* traced) {
-  const History& history = book_->world().history();
+  const History& history = book_->history();
   if (traced->object >= history.objects()) return;
   const std::vector<Operation>& operations = history.of(traced->object);
   const Evidence evidence = FindEvidence(operations, kSearchBudget);

@@ -76,7 +76,7 @@ TracedOperation::Attempt* OperationRecorder::Find(Attempt attempt) {
 }
 
 void OperationRecorder::OnBegin(uint32_t client, History::Handle operation) {
-  const Operation& begun = book_->world().history().at(operation);
+  const Operation& begun = book_->history().at(operation);
   std::vector<TracedOperation>& operations = book_->trace().operations;
   if (by_name_.size() <= operation.object) by_name_.resize(operation.object + 1);
   std::vector<size_t>& places = by_name_[operation.object];
@@ -87,7 +87,7 @@ void OperationRecorder::OnBegin(uint32_t client, History::Handle operation) {
   traced.client = client;
   traced.name = "c" + ToString(begun.client) + "#" + std::to_string(begun.sequence);
   traced.sequence = begun.sequence;
-  traced.object = book_->Number(book_->world().options().objects[operation.object]);
+  traced.object = static_cast<ObjectIndex>(operation.object);
   traced.command = CommandText(begun);
   traced.started = book_->Now();
 }
@@ -95,7 +95,7 @@ void OperationRecorder::OnBegin(uint32_t client, History::Handle operation) {
 void OperationRecorder::OnEnd(uint32_t, History::Handle operation) {
   TracedOperation* const traced = Find(operation);
   if (traced == nullptr) return;
-  const Operation& ended = book_->world().history().at(operation);
+  const Operation& ended = book_->history().at(operation);
   traced->end = EndOf(ended.fate);
   traced->ended = book_->Now();
   if (ended.fate != Fate::kOk) return;

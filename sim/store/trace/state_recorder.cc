@@ -27,14 +27,13 @@ std::string WordsOf(const EntryRecord& record, const std::string& value) {
 
 }  // namespace
 
-StateRecorder::StateRecorder(TraceBook* book) : book_(book) {
-  book_->world().watch().set_on_chosen(
-      [this](const ObjectTrack& object, EntryId entry, const EntryTrack& track) {
-        OnEntryChosen(object, entry, track);
-      });
+StateRecorder::StateRecorder(TraceBook* book, Watch* watch) : book_(book), watch_(watch) {
+  watch_->set_on_chosen([this](const ObjectTrack& object, EntryId entry, const EntryTrack& track) {
+    OnEntryChosen(object, entry, track);
+  });
 }
 
-StateRecorder::~StateRecorder() { book_->world().watch().set_on_chosen(nullptr); }
+StateRecorder::~StateRecorder() { watch_->set_on_chosen(nullptr); }
 
 StateRecorder::Held& StateRecorder::At(ObjectIndex object, NodeId node, Where where) {
   if (held_.size() <= object) held_.resize(object + 1);

@@ -18,7 +18,7 @@ namespace paxosstore::sim {
 
 class StateRecorder {
  public:
-  explicit StateRecorder(TraceBook* book);
+  StateRecorder(TraceBook* book, Watch* watch);
   ~StateRecorder();
 
   // Records the change of replica state that `report` describes. Call this before the oracles check
@@ -55,6 +55,7 @@ class StateRecorder {
   Held Of(const LogState& state);
 
   TraceBook* const book_;
+  Watch* const watch_;
   // The last recorded state of each replica, indexed by [object][node].
   std::vector<std::array<Places, kNodesMax>> held_;
 };

@@ -19,8 +19,8 @@ const char* TracedFamilyOf(const Message& message) {
 
 StoreRecorder::StoreRecorder(World* world, Trace* trace)
     : Recorder(world, trace),
-      book_(world, trace),
-      states_(&book_),
+      book_(world, &world->history(), world->options().objects, trace),
+      states_(&book_, &world->watch()),
       operations_(&book_),
       failure_(&book_, &operations_) {}
 
@@ -40,7 +40,7 @@ void StoreRecorder::Describe(const Frame& frame, TracedMessage* traced) {
 
 void StoreRecorder::Finish() {
   book_.trace().end = book_.Now();
-  if (const auto& failure = book_.world().judge().failure()) failure_.Finish(*failure);
+  if (const auto& failure = book_.judge().failure()) failure_.Finish(*failure);
 }
 
 }  // namespace paxosstore::sim

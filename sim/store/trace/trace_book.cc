@@ -13,11 +13,13 @@ std::string OfCollection(const model::KeyEntry& entry) {
 
 }  // namespace
 
-TraceBook::TraceBook(World* world, Trace* trace) : world_(world), trace_(trace) {
-  for (const std::string& object : world->options().objects) Number(object);
+TraceBook::TraceBook(Simulation* simulation, const History* history,
+                     const std::vector<std::string>& objects, Trace* trace)
+    : simulation_(simulation), history_(history), trace_(trace) {
+  for (const std::string& object : objects) Number(object);
 }
 
-Moment TraceBook::Now() const { return {world_->now(), world_->queue().dispatched()}; }
+Moment TraceBook::Now() const { return simulation_->moment(); }
 
 ObjectIndex TraceBook::Number(std::string_view object) {
   const auto next = static_cast<ObjectIndex>(trace_->objects.size());

@@ -20,14 +20,17 @@ inline constexpr size_t kShownMax = 200;
 
 class TraceBook {
  public:
-  // Creates the shared state for recording `world` into `trace`, and adds the world's objects to
-  // Trace::objects. Both must outlive this object.
-  TraceBook(World* world, Trace* trace);
+  // Creates the shared state for recording `simulation` into `trace`. `objects` names the objects
+  // of `history`, which keep their indexes in Trace::objects. The pointers must outlive this
+  // object.
+  TraceBook(Simulation* simulation, const History* history, const std::vector<std::string>& objects,
+            Trace* trace);
   TraceBook(const TraceBook&) = delete;
   TraceBook& operator=(const TraceBook&) = delete;
 
   Trace& trace() { return *trace_; }
-  World& world() { return *world_; }
+  const Judge& judge() { return simulation_->judge(); }
+  const History& history() const { return *history_; }
   Moment Now() const;
   // Returns the index of `object` in Trace::objects, adding the object if it is new.
   ObjectIndex Number(std::string_view object);
@@ -37,7 +40,8 @@ class TraceBook {
   std::string See(const Value& value);
 
  private:
-  World* const world_;
+  Simulation* const simulation_;
+  const History* const history_;
   Trace* const trace_;
   // The index of each object in Trace::objects, and (in `values_`) the ids that are already in
   // Trace::values. Both containers are never iterated, so their order does not matter.

@@ -29,7 +29,7 @@ Client::Client(ClientContext context, uint32_t number)
       must_read_(context.spec->objects) {
   TakeNewName();
   for (const ScriptedOperation& operation : context.spec->script) {
-    if (operation.client == number) plan_.push_back(operation);
+    if (operation.client == number && !NeedsResp(operation.kind)) plan_.push_back(operation);
   }
 }
 

@@ -54,10 +54,33 @@ enum class OperationKind : uint8_t {
   kClear,
   // A write whose retry token (a timestamp) lies in the far future. The store must reject it.
   kFutureToken,
+
+  // Only the RESP clients of whole nodes (sim/store/clients) have the remaining kinds. These have
+  // no commands, use keys of their own, and draw their details by the operation's number.
+  kCount,           // a deep pipeline of INCR and GET on one key
+  kSplit,           // an MSET or DEL on several objects, followed by MGET and EXISTS
+  kJob,             // a push to a job queue, or a blocking pop from it
+  kBlock,           // a blocking command without a timeout, which CLIENT UNBLOCK ends
+  kPublish,         // a subscription at one node, and messages to it from any node
+  kScripts,         // scripts that return the time and random numbers
+  kRoute,           // a CLUSTER SLOTS, by which the client may route later requests
+  kServerCommands,  // some of the commands that are not about keys
+  kLogin,           // commands before and after AUTH
+  kGarbage,         // bytes that are not valid RESP
+  kSlowReader,      // requests for large replies that the client does not read
 };
 // The name of each OperationKind in scenario files, in the order of the enum.
-inline constexpr std::array<std::string_view, 9> kOperationKindNames = {
-    "plain", "watch", "exec", "pipelined", "long wait", "list", "keys", "clear", "future token"};
+inline constexpr std::array<std::string_view, 20> kOperationKindNames = {
+    "plain",           "watch", "exec",    "pipelined",  "long wait", "list",    "keys",    "clear",
+    "future token",    "count", "split",   "job",        "block",     "publish", "scripts", "route",
+    "server commands", "login", "garbage", "slow reader"};
+
+// Returns true if only RESP clients can run an operation of this kind. Other clients skip it.
+constexpr bool NeedsResp(OperationKind kind) { return kind >= OperationKind::kCount; }
+// Returns true if an operation of this kind has ScriptedOperation::commands.
+constexpr bool HasCommands(OperationKind kind) {
+  return kind != OperationKind::kList && !NeedsResp(kind);
+}
 
 // One client operation, fixed in advance by a script or a plan. It starts at `at`, or when the
 // client's previous operation has ended, if that is later. `number` keys the random choices about
@@ -97,6 +120,24 @@ struct ClientLinkFaults {
   Ratio duplicate;
   // The maximum delay of a message on a bad link, and of a duplicate.
   Duration delay_max = Seconds(2);
+};
+
+// What the RESP clients of whole nodes do (sim/store/clients). Other clients ignore it. RESP
+// clients also follow `transactions`, `pipelines` and `listings` of InterfaceUse.
+struct RespUse {
+  Ratio resp2;  // the chance that a connection speaks RESP2 instead of RESP3
+
+  // The chances that the requests which a client sends together are sent in this way.
+  Ratio inline_commands;  // as lines of text
+  Ratio split_bytes;      // in up to nine pieces, with pauses
+  Ratio late_reads;       // The client reads no reply for up to 400 ms.
+  Ratio hangups;          // The client closes, half-closes or resets the connection at some byte.
+
+  // The chances that a client's next operation has one of the kinds from OperationKind::kCount on,
+  // in their order.
+  Ratio counts, split_commands, jobs, blocks, messages, scripts, routes, server_commands, logins,
+      garbage, slow_readers;
+  Ratio bursts;  // the chance that an OperationKind::kPublish sends 5 MiB
 };
 
 struct WorkloadSpec {
@@ -155,6 +196,7 @@ struct WorkloadSpec {
   uint32_t name_prefix = 0;
   InterfaceUse use = {};
   ClientLinkFaults links = {};
+  RespUse resp = {};
   // If not empty, the clients issue exactly these operations instead of random ones. The list is
   // ordered by time.
   std::vector<ScriptedOperation> script = {};

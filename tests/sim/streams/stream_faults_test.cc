@@ -19,7 +19,7 @@ struct TransferEnd {
   void WriteMore() {
     if (written == sends.size()) return ShutDownIfComplete();
     const std::string piece = sends.substr(written, 1 + random->Below(1500));
-    stream->Write(piece, [this, size = piece.size()](absl::Status status) {
+    WriteWhole(*stream, piece, [this, size = piece.size()](absl::Status status) {
       if (!status.ok()) return error.Update(status);
       written += size;
       WriteMore();
@@ -27,7 +27,7 @@ struct TransferEnd {
   }
   void ReadMore() {
     const size_t limit = 1 + random->Below(600);
-    stream->Read(limit, [this, limit](absl::StatusOr<std::string> bytes) {
+    ReadSome(*stream, limit, [this, limit](absl::StatusOr<std::string> bytes) {
       if (!bytes.ok()) return error.Update(bytes.status());
       EXPECT_LE(bytes->size(), limit);
       EXPECT_TRUE(expects.compare(read, bytes->size(), *bytes) == 0) << "at byte " << read;
@@ -47,7 +47,7 @@ struct TransferEnd {
   // A half-open end learns of the failure only when it sends something.
   void SendIfHalfOpen() {
     if (!error.ok() || read == expects.size()) return;
-    stream->Write("?", [](absl::Status) {});
+    stream->TryWrite("?").IgnoreError();
   }
 
   RandomStream* random;

@@ -2,6 +2,7 @@
 #ifndef PAXOSSTORE_TESTS_SIM_STREAMS_STREAM_MACHINES_H_
 #define PAXOSSTORE_TESTS_SIM_STREAMS_STREAM_MACHINES_H_
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,7 +20,11 @@ struct StreamMachine {
         stack(simulation, id, options) {
     Start();
   }
-  void Start() { streams = &stack.Open(actor); }
+  void Start() {
+    stack.Open(actor);
+    executor = std::make_unique<SimExecutor>(queue, actor, nullptr);
+    streams = stack.NewStreams(executor.get());
+  }
   void Kill() {
     queue->Kill(actor);
     stack.OnProcessKilled();
@@ -33,7 +38,8 @@ struct StreamMachine {
   NodeId node;
   ActorId actor;
   StreamStack stack;
-  Streams* streams = nullptr;
+  std::unique_ptr<SimExecutor> executor;
+  std::unique_ptr<ProcessStreams> streams;
 };
 
 // Receives the result of an asynchronous operation.
@@ -47,7 +53,28 @@ struct Awaited {
   std::shared_ptr<std::optional<T>> result = std::make_shared<std::optional<T>>();
 };
 
+// Writes all of `bytes`, waiting for room as often as necessary, and then calls `done`.
+inline void WriteWhole(Stream& stream, std::string bytes, Stream::WaitDone done) {
+  const absl::StatusOr<size_t> written = stream.TryWrite(bytes);
+  if (!written.ok() || *written == bytes.size()) return std::move(done)(written.status());
+  stream.WaitWritable(
+      [&stream, rest = bytes.substr(*written), done = std::move(done)](absl::Status) mutable {
+        WriteWhole(stream, std::move(rest), std::move(done));
+      });
+}
+
+// Reads up to `limit` bytes, and passes them to `done`.
+template <typename Callback>
+void ReadSome(Stream& stream, size_t limit, Callback done) {
+  const auto buffer = std::make_shared<std::string>(std::min<size_t>(limit, 1 << 16), '\0');
+  stream.Read(*buffer, [buffer, done](absl::StatusOr<size_t> bytes) {
+    if (!bytes.ok()) return done(bytes.status());
+    done(buffer->substr(0, *bytes));
+  });
+}
+
 struct StreamMachines {
+  static constexpr char kAnyAddress[] = "0.0.0.0";
   static constexpr uint16_t kPort = 80;
   using StreamOr = absl::StatusOr<std::unique_ptr<Stream>>;
 
@@ -64,9 +91,10 @@ struct StreamMachines {
     }
     return absl::UnknownError("the operation did not complete");
   }
-  StreamOr Connect(NodeId node, uint16_t port = kPort) {
+  StreamOr Connect(NodeId node) { return Connect({DefaultAddress(node), kPort}); }
+  StreamOr Connect(const Endpoint& to) {
     Awaited<StreamOr> connected;
-    client.streams->Connect(node, port, connected.Done());
+    const auto attempt = client.streams->Connect(to, connected.Done());
     return Wait(connected);
   }
   StreamOr Accept() {
@@ -76,13 +104,13 @@ struct StreamMachines {
   }
   // Connects `near` on the client to `far` on the server.
   void Establish() {
-    listener = server.streams->Listen(kPort).value();
+    listener = server.streams->Listen(kAnyAddress, kPort).value();
     near = Connect(server.node).value();
     far = Accept().value();
   }
   absl::Status Write(Stream& stream, std::string bytes) {
     Awaited<absl::Status> written;
-    stream.Write(std::move(bytes), written.Done());
+    WriteWhole(stream, std::move(bytes), written.Done());
     return Wait(written);
   }
   // Reads until the stream ends or `limit` bytes have been read.
@@ -90,7 +118,7 @@ struct StreamMachines {
     std::string all;
     while (all.size() < limit) {
       Awaited<absl::StatusOr<std::string>> read;
-      stream.Read(limit - all.size(), read.Done());
+      ReadSome(stream, limit - all.size(), read.Done());
       const absl::StatusOr<std::string> bytes = Wait(read);
       if (!bytes.ok()) return bytes;
       if (bytes->empty()) break;

@@ -17,15 +17,18 @@ class StreamStackTest : public testing::Test, public StreamMachines {};
 
 TEST_F(StreamStackTest, HalfClosedConnectionCarriesTheAnswer) {
   Establish();
-  EXPECT_EQ(near->peer(), server.node);
-  EXPECT_EQ(far->peer(), client.node);
+  EXPECT_EQ(ToString(near->remote()), "10.0.0.1:80");
+  EXPECT_EQ(far->local(), near->remote());
+  EXPECT_EQ(far->remote(), near->local());
   const std::string request(300'000, 'q');
   Awaited<absl::Status> written;
-  near->Write(request, written.Done());
-  near->ShutdownWrite();
+  WriteWhole(*near, request, [&](absl::Status status) {
+    near->ShutdownWrite();
+    written.Done()(status);
+  });
   EXPECT_TRUE(Read(*far).value() == request);
   EXPECT_TRUE(Wait(written).ok());
-  EXPECT_EQ(Write(*near, "more").code(), kFailedPrecondition);
+  EXPECT_EQ(Write(*near, "more").code(), kUnavailable);
   EXPECT_TRUE(Write(*far, "answer").ok());
   far.reset();
   EXPECT_EQ(Read(*near).value(), "answer");
@@ -37,28 +40,57 @@ TEST_F(StreamStackTest, HalfClosedConnectionCarriesTheAnswer) {
 TEST_F(StreamStackTest, ReportsBadAddresses) {
   EXPECT_EQ(Connect(server.node).status().code(), kUnavailable);
   EXPECT_EQ(Connect(NodeId(9)).status().code(), kDeadlineExceeded);
-  EXPECT_EQ(Connect(NodeId(0)).status().code(), kInvalidArgument);
+  EXPECT_EQ(Connect({"name", kPort}).status().code(), kInvalidArgument);
   EXPECT_EQ(client.stack.connections(), 0u);
-  EXPECT_EQ(server.streams->Listen(0).status().code(), kInvalidArgument);
+  EXPECT_EQ(server.streams->Listen("10.0.0.2", kPort).status().code(), kUnavailable);
+  EXPECT_NE(server.streams->Listen("10.0.0.1", 0).value()->port(), 0);
   Establish();
-  EXPECT_EQ(server.streams->Listen(kPort).status().code(), kAlreadyExists);
+  EXPECT_EQ(server.streams->Listen(kAnyAddress, kPort).status().code(), kAlreadyExists);
   listener.reset();
-  EXPECT_TRUE(server.streams->Listen(kPort).ok());
+  EXPECT_TRUE(server.streams->Listen(kAnyAddress, kPort).ok());
 }
 
 TEST_F(StreamStackTest, ConnectsToItsOwnMachine) {
-  listener = client.streams->Listen(kPort).value();
+  listener = client.streams->Listen(kAnyAddress, kPort).value();
   near = Connect(client.node).value();
   far = Accept().value();
   EXPECT_TRUE(Write(*near, "self").ok());
   EXPECT_EQ(Read(*far, 4).value(), "self");
 }
 
+TEST_F(StreamStackTest, LoopbackListenerIsReachedOnlyFromItsMachine) {
+  listener = client.streams->Listen("localhost", kPort).value();
+  EXPECT_EQ(Connect(client.node).status().message(), "Connection refused");
+  EXPECT_EQ(listener->TryAccept(), nullptr);
+  near = Connect({"127.0.0.1", kPort}).value();
+  simulation.RunFor(Seconds(1));
+  EXPECT_EQ(listener->TryAccept()->remote().address, "127.0.0.1");
+}
+
+TEST_F(StreamStackTest, ReassignedAddressLeadsToItsNewMachine) {
+  Establish();
+  simulation.addresses().Assign(server.node, "10.0.0.9");
+  EXPECT_EQ(Connect(server.node).status().code(), kDeadlineExceeded);
+  EXPECT_TRUE(Connect(NodeId(9)).ok());
+  EXPECT_TRUE(Write(*near, "old").ok());
+  EXPECT_EQ(Read(*far, 3).value(), "old");
+}
+
+TEST_F(StreamStackTest, CountsUnreadAndUnacknowledgedBytes) {
+  Establish();
+  EXPECT_TRUE(Write(*near, "four").ok());
+  near->ShutdownWrite();
+  EXPECT_EQ(near->unacknowledged_bytes(), 5u);
+  simulation.RunFor(Seconds(1));
+  EXPECT_EQ(near->unacknowledged_bytes(), 0u);
+  EXPECT_EQ(far->unread_bytes(), 4u);
+}
+
 TEST_F(StreamStackTest, IdleConnectionCausesNoEvents) {
   Establish();
   EXPECT_TRUE(Write(*near, "x").ok());
   Awaited<absl::StatusOr<std::string>> read;
-  near->Read(1, read.Done());
+  ReadSome(*near, 1, read.Done());
   simulation.RunFor(Milliseconds(10));
   EXPECT_EQ(simulation.queue().pending(), 0u);
 }
@@ -66,7 +98,8 @@ TEST_F(StreamStackTest, IdleConnectionCausesNoEvents) {
 TEST_F(StreamStackTest, CompletionsRunLaterAndAreDroppedWithTheStream) {
   Establish();
   Awaited<absl::Status> written;
-  near->Write("x", written.Done());
+  EXPECT_EQ(near->TryWrite("x").value(), 1u);
+  near->WaitWritable(written.Done());
   near.reset();
   EXPECT_EQ(Read(*far).value(), "x");
   EXPECT_FALSE(written.ready());
@@ -75,10 +108,10 @@ TEST_F(StreamStackTest, CompletionsRunLaterAndAreDroppedWithTheStream) {
 TEST_F(StreamStackTest, PausedReaderHoldsTheWriterBackWithoutATimeout) {
   Establish();
   Awaited<absl::StatusOr<std::string>> first;
-  far->Read(1, first.Done());
+  ReadSome(*far, 1, first.Done());
   simulation.queue().Pause(server.actor);
   Awaited<absl::Status> written;
-  near->Write(std::string(200'000, 'x'), written.Done());
+  WriteWhole(*near, std::string(200'000, 'x'), written.Done());
   simulation.RunFor(Seconds(100));
   EXPECT_FALSE(written.ready() || first.ready());
   EXPECT_EQ(server.stack.buffered_bytes(), StreamOptions().receive_buffer_bytes);
@@ -113,7 +146,7 @@ TEST_F(StreamStackTest, PowerCutLeavesThePeerHalfOpenUntilItSends) {
   const std::unique_ptr<Stream> old_near = std::move(near);
   Establish();  // This destroys the objects of the dead process, which must have no effect.
   Awaited<absl::StatusOr<std::string>> read;
-  old_near->Read(1, read.Done());
+  ReadSome(*old_near, 1, read.Done());
   simulation.RunFor(Seconds(100));
   EXPECT_FALSE(read.ready());
   EXPECT_TRUE(Write(*old_near, "old").ok());
@@ -133,7 +166,8 @@ TEST_F(StreamStackTest, WriteToAMachineWithoutPowerTimesOut) {
 
 TEST_F(StreamStackTest, DeadProcessRunsNoCodeOfAnOutstandingConnect) {
   const auto captured = std::make_shared<bool>(false);
-  client.streams->Connect(server.node, kPort, [captured](StreamOr) { *captured = true; });
+  const auto attempt = client.streams->Connect({DefaultAddress(server.node), kPort},
+                                               [captured](StreamOr) { *captured = true; });
   client.Kill();
   simulation.RunFor(Seconds(1));
   EXPECT_FALSE(*captured);
@@ -143,7 +177,7 @@ TEST_F(StreamStackTest, DeadProcessRunsNoCodeOfAnOutstandingConnect) {
 TEST_F(StreamStackTest, ResetFailsBothEnds) {
   Establish();
   near->Reset();
-  EXPECT_EQ(Write(*near, "x").code(), kCancelled);
+  EXPECT_EQ(Write(*near, "x").code(), kUnavailable);
   EXPECT_EQ(Read(*far).status().code(), kUnavailable);
 }
 
@@ -173,10 +207,11 @@ TEST_F(StreamStackTest, BandwidthLimitsTheBytes) {
 
 TEST(StreamBacklogTest, FullBacklogDelaysAConnection) {
   StreamMachines m(1, {.backlog = 1});
-  m.listener = m.server.streams->Listen(m.kPort).value();
+  m.listener = m.server.streams->Listen(m.kAnyAddress, m.kPort).value();
   m.near = m.Connect(m.server.node).value();
   Awaited<StreamMachines::StreamOr> second;
-  m.client.streams->Connect(m.server.node, m.kPort, second.Done());
+  const auto attempt =
+      m.client.streams->Connect({DefaultAddress(m.server.node), m.kPort}, second.Done());
   m.simulation.RunFor(Seconds(5));
   EXPECT_FALSE(second.ready());
   m.far = m.Accept().value();
@@ -194,7 +229,7 @@ TEST(StreamSplitTest, ReadsAreSplitUnlessTheChoiceIsCalm) {
     for (int i = 0; i < 50; ++i) {
       ASSERT_TRUE(m.Write(*m.near, std::string(100, 'x')).ok());
       Awaited<absl::StatusOr<std::string>> read;
-      m.far->Read(100, read.Done());
+      ReadSome(*m.far, 100, read.Done());
       if (m.Wait(read).value().size() < 100) ++splits;
     }
     EXPECT_EQ(splits == 0, calm);

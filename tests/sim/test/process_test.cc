@@ -98,7 +98,7 @@ TEST(Process, AProcessThatExitsIsRestarted) {
 TEST(Process, BlockingStreamsEchoTimeOutAndEndWithAKilledProcess) {
   Sim sim(1);
   sim.Nodes(1, [](Node& node) {
-    node.Spawn([&node, listener = *node.streams().Listen(80)] {
+    node.Spawn([&node, listener = *node.streams().Listen("0.0.0.0", 80)] {
       for (;;) {
         node.Spawn([stream = *Accept(*listener)] {
           for (std::string bytes; !(bytes = Read(*stream, 100).value_or("")).empty();)
@@ -142,9 +142,9 @@ TEST(Process, ATracedRunMayEndWithOpenStreams) {
   settings.trace = [](const std::string&) {};
   const TestCase test("test", [](Sim& sim) {
     sim.Nodes(2, [](Node& node) {
-      node.Keep(*node.streams().Listen(80));
-      node.streams().Connect(NodeId(3 - node.id().value()), 80,
-                             [&node](auto stream) { node.Keep(*std::move(stream)); });
+      node.Keep(*node.streams().Listen("0.0.0.0", 80));
+      node.Keep(node.streams().Connect({DefaultAddress(NodeId(3 - node.id().value())), 80},
+                                       [&node](auto stream) { node.Keep(*std::move(stream)); }));
     });
     sim.Run();
   });

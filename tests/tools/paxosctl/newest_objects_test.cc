@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "net/system/real_system.h"
 #include "tests/storage/machine.h"
 #include "tests/tools/paxosctl/real_shard.h"
 #include "tests/tools/paxosctl/shell.h"
@@ -22,7 +23,7 @@ class NewestObjectsTest : public FolderTest {
       std::filesystem::create_directories(folder);
       const std::string payload = Encode(model::ObjectState());
       RealShard(folder).Vote("k", ballot, storage::MakeValue(ballot.replica.value(), payload));
-      copies.push_back(*ReplicaCopy::Open(folder, NodeId(node)));
+      copies.push_back(*ReplicaCopy::Open(net::RealSystem().files(), folder, NodeId(node)));
     }
     uint64_t taken = 0;
     const absl::Status status = ForEachNewest(copies, [&](NewestObject object) {

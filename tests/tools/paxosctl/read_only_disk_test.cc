@@ -1,4 +1,4 @@
-#include "net/admin/read_only_disk.h"
+#include "net/system/read_only_disk.h"
 
 #include <gtest/gtest.h>
 
@@ -11,9 +11,9 @@ class ReadOnlyDiskTest : public FolderTest {
  protected:
   ReadOnlyDiskTest() {
     std::ofstream(folder_ + "/a") << "hello";
-    disk_ = *ReadOnlyDisk::Open(folder_);
+    disk_ = std::make_unique<net::ReadOnlyDisk>(folder_);
   }
-  std::unique_ptr<ReadOnlyDisk> disk_;
+  std::unique_ptr<Disk> disk_;
 };
 
 TEST_F(ReadOnlyDiskTest, WhatIsThereIsRead) {
@@ -29,7 +29,7 @@ TEST_F(ReadOnlyDiskTest, WhatIsThereIsRead) {
     EXPECT_EQ(*(*file)->Size(), 5u);
   }
   EXPECT_TRUE(absl::IsNotFound(disk_->Open("b", OpenMode::kExisting).status()));
-  EXPECT_TRUE(absl::IsNotFound(ReadOnlyDisk::Open(folder_ + "/nosuch").status()));
+  EXPECT_TRUE(absl::IsNotFound(net::ReadOnlyDisk(folder_ + "/nosuch").List().status()));
 }
 
 TEST_F(ReadOnlyDiskTest, EveryChangeIsRefusedAndNothingChanges) {

@@ -29,6 +29,10 @@ add_test(NAME paxsim_scenario_bugs_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/sce
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_scenario_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
 
+add_test(NAME paxsim_whole_nodes_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/whole_nodes_test.sh" $<TARGET_FILE:paxsim>
+  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+set_tests_properties(paxsim_whole_nodes_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
+
 add_test(NAME paxsim_shrink_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/shrink_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_shrink_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})

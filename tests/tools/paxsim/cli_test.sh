@@ -54,7 +54,7 @@ expect TheOldNameOfBugsNamesTheNewOne 2 'mutants: this command is now called bug
 expect AnUnknownBugExitsWithTwo 2 'no planted bug is called Nosuch' bugs --bug Nosuch
 expect APlantedBugIsFound 0 '1 of 1 planted bugs found' bugs --bug PromiseNotSynced
 echo '{}' >"$work/table.json"
-expect TooFewBugsExitWithOne 1 '^0 of [0-9]+ planted bugs in core and storage' bugs --data "$work/table.json" --seeds 0
+expect TooFewBugsExitWithOne 1 '^0 of [0-9]+ planted bugs in the product' bugs --data "$work/table.json" --seeds 0
 expect SeveralBugsAreSearched 0 '2 of 2 planted bugs found' bugs --data "$work/table.json" --bug PromiseNotSynced,AcceptNotSynced
 expect TheirSeedsAreKept 0 '2 of 2 planted bugs found' bugs --data "$work/table.json" --bug PromiseNotSynced,AcceptNotSynced --seeds 0
 expect ABugOfTheSimulatorIsLeftToATestThatExists 1 "DiskKeepsEverything +not searched; ctest -R $self_test\$" bugs --bug DiskKeepsEverything

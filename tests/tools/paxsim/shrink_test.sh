@@ -10,7 +10,8 @@ bad() { echo "FAILED: $1"; failed=1; }
 
 # A bug for each layer: paxos, reads, request ids, log, recovery. With a seed of the stock campaign that finds it.
 for bug in PromiseNotSynced AdoptsNothing ReadWithoutMajority RequestIdsForgottenAtRestart DurableBeforeSync; do
-  read -r _ _ _ seed scenario _ < <("$paxsim" bugs --bug "$bug" --jobs 1 2>/dev/null | grep '^found')
+  echo '{}' >"$work/table.json"  # without the kept seeds, some of which run whole nodes
+  read -r _ _ _ seed scenario _ < <("$paxsim" bugs --data "$work/table.json" --bug "$bug" --scenario everything --jobs 1 2>/dev/null | grep '^found')
   file=$work/$bug.failure.textproto
   "$paxsim" shrink "$scenario" --seed "$seed" --bug "$bug" --out "$file" >"$work/out" 2>"$work/err" ||
     { bad "$bug is not shrunk: $(cat "$work/out" "$work/err")"; continue; }

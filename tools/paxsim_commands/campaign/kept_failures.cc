@@ -11,6 +11,7 @@
 #include "net/console/progress_line.h"
 #include "reports/campaign/derived.h"
 #include "reports/trace/page.h"
+#include "sim/os/host.h"
 #include "sim/os/worker_pool.h"
 #include "sim/shrink/shrink.h"
 #include "sim/trace/trace.h"
@@ -117,7 +118,7 @@ bool Keeper::KeepAll() {
   const size_t kinds = std::min(report_->groups.size(), kKindsMax);
   size_t next = 0, done = 0;
   bool good = true;
-  ProgressLine progress;
+  ProgressLine progress(sim::HostConsole(), sim::HostClock());
   const auto show = [&] {
     const auto left = std::chrono::duration_cast<std::chrono::seconds>(shrink_until_ - Time::now());
     progress.Show(absl::StrFormat("keeping failures: %d of %d kinds, up to %d s for shrinking them",

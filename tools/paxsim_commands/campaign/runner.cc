@@ -12,6 +12,7 @@
 #include "reports/campaign/outputs.h"
 #include "reports/campaign/text.h"
 #include "reports/text_summary.h"
+#include "sim/os/host.h"
 #include "tools/paxsim_commands/campaign/kept_failures.h"
 #include "tools/paxsim_commands/commands.h"
 
@@ -100,7 +101,7 @@ bool CampaignRunner::RunAll() {
     runs = RunsOfShard(plan_);
     runs = *runs - std::min<uint64_t>(*runs, plan_.done.size());
   }
-  ProgressLine progress;
+  ProgressLine progress(sim::HostConsole(), sim::HostClock());
   CampaignEvents events;
   events.ended = [&](const reports::RunRecord& run) { OnEnded(run, progress); };
   events.tick = [&] {

@@ -129,7 +129,7 @@ TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
   FaultPlan plan;
   for (size_t i = 0; i < std::size(kStoreFaultKinds); ++i) {
     const FaultKind kind = kStoreFaultKinds[i];
-    if (ExceedsPromise(kind)) continue;
+    if (ExceedsPromise(kind) || NeedsWholeNodes(kind)) continue;
     plan.push_back({.at = At(static_cast<int64_t>(i + 1)),
                     .kind = kind,
                     .node = n2,

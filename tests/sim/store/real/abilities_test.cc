@@ -24,6 +24,15 @@ TEST(Abilities, WhatCannotBeDoneIsNamedAndLeftOut) {
   EXPECT_EQ(plan[1].kind, sim::faults::kCrash);
 }
 
+TEST(Abilities, ProceduresAndMistakesAreLeftOut) {
+  const sim::Fault wipe{.kind = sim::faults::kWipeDisk, .node = NodeId(1)};
+  sim::FaultPlan plan = {{.kind = sim::faults::kProcedure}, {.kind = sim::faults::kMistake}, wipe};
+  EXPECT_THAT(Adapt({.whole_nodes = true}, &plan),
+              ElementsAre(HasSubstr("not done: make mistake, run procedure, wipe disk: ")));
+  EXPECT_TRUE(plan.empty());
+  EXPECT_EQ(WhyNot(wipe, Means()), "");
+}
+
 TEST(Abilities, ASystemWithoutTheCLibraryHasNoFaultsOfItsCalls) {
   const sim::Fault stall{.kind = sim::faults::kStallDisk, .node = NodeId(1)};
   Means means{.preloaded = true};

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/store/real/testbed_facts.h"
+#include "sim/store/real/wait_recorder.h"
+
 namespace paxosstore::paxsim::real {
 namespace {
 
@@ -20,6 +23,29 @@ TEST(AppliedFaults, EndWhereThePlanEndsThem) {
   EXPECT_EQ(faults[0].nodes, 0b001u);
   EXPECT_EQ(faults[1].end, At(1000));
   EXPECT_EQ(faults[1].nodes, 0b100u);  // the smaller side
+}
+
+TEST(Waits, LastUntilTheNextSuccessfulReply) {
+  const Stopwatch clock;
+  const TestbedFacts facts(&clock, {}, {});
+  WaitRecorder recorder(&facts);
+  Result refused, ok;
+  refused.outcome = Outcome::kRefused;
+  ok.outcome = Outcome::kOk;
+  recorder.OnAttempt({1, 0}, NodeId(3));
+  recorder.OnReply({1, 0}, refused);
+  const Instant retried = clock.now();
+  // The next two attempts form a pipeline.
+  recorder.OnAttempt({1, 1}, NodeId(2));
+  recorder.OnAttempt({1, 2}, NodeId(2));
+  recorder.OnAttempt({2, 0}, NodeId(1));
+  EXPECT_TRUE(recorder.waits().empty());
+  recorder.OnReply({1, 1}, ok);
+  recorder.OnReply({1, 2}, ok);
+  ASSERT_EQ(recorder.waits().size(), 1u);
+  EXPECT_EQ(recorder.waits()[0].node, NodeId(3));
+  EXPECT_LE(recorder.waits()[0].from, retried);
+  EXPECT_GE(recorder.waits()[0].to, retried);
 }
 
 TEST(Waits, TellTheStruckNodesClientsFromOthers) {

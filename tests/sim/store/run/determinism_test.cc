@@ -111,7 +111,8 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
     AddCounts(report.faults, &sum);
   }
   for (const FaultKind kind : kStoreFaultKinds) {
-    EXPECT_EQ(CountOf(sum, kind.name()) > 0, !ExceedsPromise(kind)) << ToString(kind);
+    EXPECT_EQ(CountOf(sum, kind.name()) > 0, !ExceedsPromise(kind) && !NeedsWholeNodes(kind))
+        << ToString(kind);
   }
 }
 

@@ -1,0 +1,158 @@
+#include "net/system/real_system.h"
+
+#include <sodium.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <boost/asio/signal_set.hpp>
+#include <chrono>
+#include <csignal>
+#include <cstdlib>
+#include <fstream>
+#include <thread>
+#include <utility>
+
+#include "core/base/check.h"
+#include "net/asio/asio_executor.h"
+#include "net/asio/system_clock.h"
+#include "net/asio/system_random.h"
+#include "net/system/posix_console.h"
+#include "net/system/posix_file_system.h"
+
+namespace paxosstore::net {
+namespace {
+
+class JoinedThread final : public Thread {
+ public:
+  explicit JoinedThread(Work work) : thread_(std::move(work)) {}
+  ~JoinedThread() override { thread_.join(); }
+
+ private:
+  std::thread thread_;
+};
+
+class SignalWatch final : public Pending {
+ public:
+  using Handler = absl::AnyInvocable<void(Signal)>;
+
+  SignalWatch(boost::asio::io_context& context, Handler handler)
+      : signals_(context, SIGTERM, SIGINT),
+        handler_(std::make_shared<Handler>(std::move(handler))) {
+    Wait();
+  }
+
+ private:
+  void Wait() {
+    signals_.async_wait(
+        [this, weak = std::weak_ptr(handler_)](const boost::system::error_code& error, int number) {
+          // This reference keeps the handler alive while it runs, because it may destroy the watch.
+          const std::shared_ptr<Handler> handler = weak.lock();
+          if (error || handler == nullptr) return;
+          Wait();
+          (*handler)(number == SIGTERM ? Signal::kTerminate : Signal::kInterrupt);
+        });
+  }
+
+  boost::asio::signal_set signals_;
+  const std::shared_ptr<Handler> handler_;
+};
+
+uint64_t BytesOfPages(uint64_t pages) {
+  return pages * static_cast<uint64_t>(sysconf(_SC_PAGESIZE));
+}
+
+// Returns the physical memory in bytes, or the container's limit if that is lower.
+uint64_t UsableMemory() {
+  const uint64_t machine = BytesOfPages(static_cast<uint64_t>(sysconf(_SC_PHYS_PAGES)));
+  uint64_t container = 0;  // stays 0 if the file is not there, or says "max"
+  std::ifstream("/sys/fs/cgroup/memory.max") >> container;
+  return container == 0 ? machine : std::min(machine, container);
+}
+
+// Returns the resident set size from /proc/self/statm, or 0 if that file cannot be read.
+uint64_t ResidentBytes() {
+  uint64_t size = 0, resident = 0;
+  std::ifstream("/proc/self/statm") >> size >> resident;
+  return BytesOfPages(resident);
+}
+
+// Raises the soft limit on open files to the hard limit, and returns that limit.
+uint64_t RaiseFileLimit() {
+  rlimit limit{};
+  if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return UINT64_MAX;
+  limit.rlim_cur = limit.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &limit);
+  return limit.rlim_max;
+}
+
+Duration DurationOf(const timeval& time) {
+  return Seconds(time.tv_sec) + Microseconds(time.tv_usec);
+}
+
+class PosixSystem final : public System {
+ public:
+  PosixSystem() : open_files_(RaiseFileLimit()) {
+    std::signal(SIGPIPE, SIG_IGN);
+    const int initialized = sodium_init();
+    CHECK_GE(initialized, 0);
+  }
+
+  Clock& clock() override { return clock_; }
+  int64_t UnixMicroseconds() override {
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+  }
+  FileSystem& files() override { return files_; }
+  Console& console() override { return console_; }
+  std::optional<std::string> Environment(const std::string& name) const override {
+    const char* const value = std::getenv(name.c_str());
+    if (value == nullptr) return std::nullopt;
+    return value;
+  }
+  std::unique_ptr<Random> NewRandom() override { return std::make_unique<SystemRandom>(); }
+  void FillSecurely(std::span<char> bytes) override {
+    if (!bytes.empty()) randombytes_buf(bytes.data(), bytes.size());
+  }
+
+  std::unique_ptr<EventLoop> NewLoop() override { return std::make_unique<AsioExecutor>(); }
+  std::unique_ptr<Thread> StartThread(Work work) override {
+    return std::make_unique<JoinedThread>(std::move(work));
+  }
+  void Sleep(Duration length) override {
+    std::this_thread::sleep_for(std::chrono::nanoseconds(length.ns));
+  }
+  std::unique_ptr<Pending> WatchSignals(EventLoop& loop, SignalWatch::Handler handler) override {
+    return std::make_unique<SignalWatch>(static_cast<AsioExecutor&>(loop).context(),
+                                         std::move(handler));
+  }
+
+  int process_id() const override { return getpid(); }
+  ProcessLimits limits() const override {
+    return {std::max(std::thread::hardware_concurrency(), 1u), UsableMemory(), open_files_};
+  }
+  ProcessUsage usage() const override {
+    rusage used{};
+    getrusage(RUSAGE_SELF, &used);
+    const uint64_t resident = ResidentBytes();
+    const uint64_t peak = static_cast<uint64_t>(used.ru_maxrss) << 10;  // ru_maxrss is in KiB
+    return {resident, std::max(peak, resident), DurationOf(used.ru_utime),
+            DurationOf(used.ru_stime)};
+  }
+
+ private:
+  const uint64_t open_files_;
+  SystemClock clock_;
+  PosixFileSystem files_;
+  PosixConsole console_;
+};
+
+}  // namespace
+
+System& RealSystem() {
+  // The object is never destroyed, because threads may still use it while the process exits.
+  static System* const system = new PosixSystem();
+  return *system;
+}
+
+}  // namespace paxosstore::net

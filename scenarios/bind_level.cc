@@ -1,0 +1,71 @@
+// Binds the level of a scenario, and the options of whole nodes.
+#include <string>
+#include <utility>
+
+#include "scenarios/bind.h"
+#include "sim/store/faults/store_faults.h"
+
+namespace paxosstore::scenarios {
+namespace {
+
+template <typename Io>
+void BindWholeNode(const Io& io, sim::NodeOptions* node) {
+  io.Number("threads", 0, 16, &node->threads);
+  io.Flag("host_names", &node->host_names);
+  io.Size("socket_buffer", 256, 16 << 20, &node->socket_buffer_bytes);
+  sim::ServerSettings* const server = &node->server;
+  io.Text("password", &server->password);
+  io.Flag("forward", &server->forward);
+  io.Flag("fan_out", &server->fan_out);
+  if (Io::kReads || server->output_max > 0)
+    io.Size("output_max", 1 << 20, 1 << 30, &server->output_max);
+  for (const auto& [field, limit] : {std::pair("pipeline_max", &server->pipeline_max),
+                                     std::pair("in_flight_max", &server->in_flight_max),
+                                     std::pair("clients_max", &server->clients_max)}) {
+    if (Io::kReads || *limit > 0) io.Number(field, 1, 1'000'000, limit);
+  }
+  for (const auto& [field, limit] : {std::pair("idle_timeout", &server->idle_timeout),
+                                     std::pair("drain_max", &server->drain_max)}) {
+    if (Io::kReads || limit->ns > 0) io.Time(field, Seconds(1), Seconds(3600), limit);
+  }
+}
+
+template <typename Io>
+void CheckFaultsSuitLevel(const Io& io, const sim::Scenario& scenario) {
+  const sim::FaultSpec& spec = scenario.faults;
+  if (scenario.level == sim::Level::kShards) {
+    bool needs_nodes = spec.procedures.on() || spec.mistakes.on();
+    for (const sim::Fault& event : scenario.events) needs_nodes |= sim::NeedsWholeNodes(event.kind);
+    return io.Check(!needs_nodes, "level", "has to be \"nodes\" for procedures and mistakes");
+  }
+  for (const sim::Fault& event : scenario.events) {
+    io.Check(!sim::NeedsShards(event.kind), "level",
+             "has to be \"shards\" for the event \"" + std::string(event.kind.name()) + "\"");
+  }
+  for (const sim::FaultRate& rate :
+       {spec.read_errors, spec.misreads, spec.bit_rot, spec.lost_writes, spec.misdirected_writes,
+        spec.lost_files, spec.lost_tails, spec.lying_syncs, spec.rollbacks,
+        spec.arbitrary_changes}) {
+    io.Check(!rate.on(), "level",
+             "has to be \"shards\" for read errors, arbitrary changes, and disk damage other than "
+             "wipes and replacements");
+  }
+}
+
+}  // namespace
+
+template <typename Io>
+void BindLevel(const Io& io, sim::Scenario* scenario) {
+  std::string level = scenario->level == sim::Level::kNodes ? "nodes" : "shards";
+  io.Word("level", {"shards", "nodes"}, &level);
+  scenario->level = level == "nodes" ? sim::Level::kNodes : sim::Level::kShards;
+  io.Sub("node", true, [&](const Io& sub) { BindWholeNode(sub, &scenario->node); });
+  if constexpr (Io::kReads)
+    io.Check(level == "nodes" || !io.Has("node"), "node", "needs level: \"nodes\"");
+  CheckFaultsSuitLevel(io, *scenario);
+}
+
+template void BindLevel(const FieldReader&, sim::Scenario*);
+template void BindLevel(const FieldWriter&, sim::Scenario*);
+
+}  // namespace paxosstore::scenarios

@@ -1,0 +1,57 @@
+// What RESP clients and their oracles are told about the cluster that they test. The simulator and
+// `paxsim real` each implement it.
+#ifndef PAXOSSTORE_SIM_STORE_CLIENTS_CLUSTER_FACTS_H_
+#define PAXOSSTORE_SIM_STORE_CLIENTS_CLUSTER_FACTS_H_
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/runtime/stream.h"
+#include "core/runtime/time.h"
+
+namespace paxosstore::sim {
+
+// The settings of the nodes' RESP servers that clients and oracles have to know.
+struct ServerSettings {
+  // The password of the user "default", or empty if clients need not authenticate.
+  std::string password;
+  bool forward = true;  // If false, a node answers MOVED for keys that it does not hold.
+  bool fan_out = true;  // If false, a node refuses commands on several objects with CROSSSLOT.
+  // The node's settings `resp { output_max pipeline_max in_flight_max clients_max idle_timeout
+  // drain_max }`. Zero means that the configuration file leaves the default.
+  uint64_t output_max = 0;
+  uint32_t pipeline_max = 0;
+  uint32_t in_flight_max = 0;
+  uint32_t clients_max = 0;
+  Duration idle_timeout, drain_max;
+};
+
+class ClusterFacts {
+ public:
+  virtual ~ClusterFacts() = default;
+  // Returns the time since the start of the run, which is the same for all clients.
+  virtual Instant Now() const = 0;
+  // Returns the ids 1 to N of all nodes that the run may have, including those that are down.
+  virtual const std::vector<NodeId>& Nodes() const = 0;
+  // Returns the current address at which `node` serves clients.
+  virtual Endpoint AddressOf(NodeId node) const = 0;
+  virtual const ServerSettings& settings() const = 0;
+  // Returns true if `node` is a member of the cluster that no operator is adding or removing.
+  virtual bool IsSettledMember(NodeId node) const = 0;
+  // Returns true if no fault has been in effect from `since` until now, and the cluster had
+  // recovered from earlier ones. Planned operations (a stop by SIGTERM of one node at a time, a
+  // change of members, a move of slots, a backup) are no faults.
+  virtual bool FaultFreeSince(Instant since) const = 0;
+  // Like FaultFreeSince, but there has also been no planned stop and no change of members or slots.
+  virtual bool QuietSince(Instant since) const = 0;
+  // Returns the largest difference so far between the wall clock of any node and the true time,
+  // which is WallAt(Now()), or nullopt if it is not known.
+  virtual std::optional<Duration> ClockErrorMax() const = 0;
+  virtual WallTime WallAt(Instant time) const = 0;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_CLIENTS_CLUSTER_FACTS_H_

@@ -1,0 +1,112 @@
+#include "sim/store/clients/conversations.h"
+
+#include <string>
+#include <vector>
+
+#include "absl/strings/str_replace.h"
+#include "absl/strings/str_split.h"
+
+namespace paxosstore::sim::resp {
+namespace {
+
+// Each step is a command, " > " and the shape of its reply (replies.h). "; " separates the steps. A
+// command that ends with a line break is sent as it stands. "@" stands for a key that does not
+// exist yet.
+constexpr const char* kConversations[] = {
+    "PING > +PONG; PING a > $a; PING a b > -ERR wrong; ECHO > -ERR wrong; TIME > *2",
+    "SELECT 0 > +OK; SELECT 1 > -ERR DB; SELECT x > -ERR invalid; READONLY > +OK; QUIT > +OK",
+    "HELLO > *14; HELLO 2 SETNAME a > *14; CLIENT GETNAME > $a; RESET > +RESET",
+    "HELLO 4 > -NOPROTO; HELLO x > -ERR; HELLO 3 x > -ERR Syntax; AUTH a b c > -ERR syntax",
+    "NOSUCH a > -ERR unknown; GET > -ERR wrong; CLIENT NOSUCH > -ERR unknown; CLIENT HELP > *",
+    "INFO > $; INFO everything > $; INFO server clients > $; INFO nosuch > $",
+    "DBSIZE > :; RANDOMKEY > $|_; FLUSHALL x > -ERR syntax; ACL WHOAMI > $default",
+    "WAIT 1 0 > :; WAIT x 0 > -ERR; WAIT 1 x > -ERR; WAIT 1 -1 > -ERR; DEBUG LOG a > +OK",
+    "CLIENT GETNAME > _; CLIENT SETNAME a > +OK; CLIENT INFO > $; CLIENT ID a > -ERR wrong",
+    "CLIENT SETINFO lib-name a > +OK; CLIENT SETINFO lib-ver 1 > +OK; CLIENT SETINFO a b > -ERR",
+    "CLIENT SETNAME 'a\\' b'\r\n > -ERR; CLIENT SETINFO lib-name \"a\\nb\"\r\n > -ERR",
+    "CLIENT LIST > $; CLIENT LIST TYPE pubsub > $; CLIENT LIST TYPE master > $",
+    "CLIENT LIST TYPE x > -ERR; CLIENT LIST ID x > -ERR; CLIENT LIST x > -ERR syntax",
+    "CLIENT NO-EVICT on > +OK; CLIENT NO-TOUCH off > +OK; CLIENT NO-TOUCH x > -ERR syntax",
+    "CLIENT KILL ID 999999999 > :0; CLIENT KILL a:1 > -ERR No such; CLIENT KILL ID 0 > -ERR",
+    "CLIENT KILL ADDR a:1 LADDR a:1 USER a TYPE normal SKIPME no > :0; CLIENT KILL a b > -ERR",
+    "CLIENT KILL TYPE x > -ERR; CLIENT KILL a b c > -ERR; CLIENT REPLY x > -ERR syntax",
+    "CLIENT UNBLOCK 999999999 > :0; CLIENT UNBLOCK x > -ERR; CLIENT UNBLOCK 1 x > -ERR",
+    "CLIENT ONCE 0 1 > -ERR; CLIENT ONCE a 1 > -ERR; CLIENT ONCE 1 1 -1 > -ERR; CLIENT TOKEN > :",
+    "CLIENT REPLY SKIP\r\nECHO a\r\nECHO b\r\n > $b",
+    "CLIENT REPLY OFF\r\nGET resp:none\r\nCLIENT REPLY ON\r\n > +OK; \r\n*0\r\nPING\n > +PONG",
+    "COMMAND COUNT > :; COMMAND INFO get client eval nosuch > *4; COMMAND DOCS get client > *",
+    "COMMAND LIST > *; COMMAND LIST FILTERBY PATTERN g* > *; COMMAND LIST x > -ERR",
+    "COMMAND LIST FILTERBY ACLCAT string > *; COMMAND LIST FILTERBY MODULE a > *0",
+    "COMMAND GETKEYS mset a 1 b 2 > *2; COMMAND GETKEYS ping a > -ERR; COMMAND GETKEYS x > -ERR",
+    "COMMAND GETKEYS get a b > -ERR; COMMAND > *; COMMAND DOCS > *",
+    "CONFIG GET * > *; CONFIG GET port > *2; CONFIG SET hz 20 > +OK; CONFIG RESETSTAT > +OK",
+    "CONFIG SET a b > -ERR; CONFIG SET databases 2 > -ERR; CONFIG SET databases 1 > +OK",
+    "CONFIG SET timeout x > -ERR; CONFIG SET timeout -1 > -ERR; CONFIG SET maxclients 0 > -ERR",
+    "CONFIG SET slowlog-log-slower-than 0 slowlog-max-len 4 > +OK; GET resp:none > _",
+    "SLOWLOG GET > *; SLOWLOG GET -1 > *; SLOWLOG GET x > -ERR; SLOWLOG LEN > :",
+    "SLOWLOG RESET > +OK; FUNCTION FLUSH > +OK; SCRIPT KILL > -NOTBUSY; SCRIPT FLUSH x > -ERR",
+    "SCRIPT EXISTS a b > *2; SCRIPT LOAD ( > -ERR; EVALSHA a 0 > -NOSCRIPT; SCRIPT FLUSH > +OK",
+    "CLUSTER INFO > $; CLUSTER NODES > $; CLUSTER SHARDS > *; CLUSTER KEYSLOT a > :15495",
+    "PUBSUB CHANNELS > *; PUBSUB CHANNELS resp:* > *; PUBSUB NUMSUB a b > *4; PUBSUB NUMPAT > :",
+    "HELLO 2 > *; SUBSCRIBE resp:a > *3; PING > *2; TIME > -ERR Can't; RESET > +RESET",
+    "UNSUBSCRIBE > *3; PSUBSCRIBE resp:a* > *3; PUNSUBSCRIBE resp:a* > *3; PING > +PONG",
+    "SCAN 7 > -ERR invalid cursor; SCAN x > -ERR invalid cursor; SCAN 0 COUNT 0 > -ERR",
+    "HSCAN resp:none 7 > -ERR invalid cursor; HSCAN resp:none 0 x > -ERR",
+    "EXEC > -ERR EXEC; DISCARD > -ERR DISCARD; MULTI > +OK; MULTI > -ERR; WATCH a > -ERR",
+    "MULTI > +OK; PING > +QUEUED; GET resp:none > +QUEUED; EVAL return(1) 0 > +QUEUED; EXEC > *3",
+    "MULTI > +OK; TIME > +QUEUED; PUBLISH resp:b a > +QUEUED; EXEC > *2",
+    "MULTI > +OK; KEYS * > -ERR; GET > -ERR wrong; ECHO > -ERR wrong; EXEC > -EXECABORT",
+    "MULTI > +OK; GET resp:none > +QUEUED; GET resp:other > +QUEUED; EXEC > -CROSSSLOT",
+    "WATCH resp:none resp:none > +OK; WATCH resp:none > +OK; MULTI > +OK; EXEC > *0|_",
+    "WATCH resp:none resp:other > +OK; UNWATCH > +OK; RENAME resp:none resp:other > -CROSSSLOT",
+    "EVAL return{string.rep('x',3e5),{1}} 0 > *2; EVAL return(x) 0 > -ERR; EVAL a -1 > -ERR",
+    "MONITOR > +OK; GET resp:none > _; PING > +PONG; RESET > +RESET",
+    "COMMAND GETKEYS watch a b > *2; COMMAND GETKEYS hscan a 0 > *1; COMMAND GETKEYS watch > -ERR",
+    "COMMAND INFO client|list client|x blpop > *3; COMMAND INFO > *; COMMAND COUNT x > -ERR wrong",
+    "CONFIG SET maxclients 9999999 > -ERR; CONFIG SET slowlog-max-len -1 > -ERR; CONFIG x > -ERR",
+    "CONFIG SET slowlog-log-slower-than -2 > -ERR; CONFIG SET a b c > -ERR; SLOWLOG GET 1 2 > -ERR",
+    "CONFIG SET slowlog-log-slower-than 0 > +OK; GET @ > _; DBSIZE > :; SLOWLOG GET 1 > *",
+    "CLUSTER BACKUP x > -ERR; CLUSTER DUMP a x > -ERR; CLUSTER DUMP {a}b 0 > -ERR no object",
+    "SET @ 1 > +OK; CLUSTER DUMP @ 0 > ; CLUSTER MEMBERS > $; CLUSTER RECOVER a b > -ERR syntax",
+    "CLUSTER PREPARE x > -ERR; CLUSTER STEPBACK 0 x > -ERR; CLUSTER CHANGE 0 x add 1 > -ERR",
+    "CLUSTER DELIVER @ a > :0; PUBSUB CHANNELS a b > -ERR wrong; CLIENT ONCE 1 1 1 1 > -ERR syntax",
+    "HELLO 3 > *; SUBSCRIBE @ > *3; PUBSUB CHANNELS @ > *1; PUBSUB NUMSUB @ > *2; QUIT > +OK",
+    "HELLO 3 SETNAME \"a b\"\r\n > -ERR; ECHO \"\\x4A\\t\\q\"\r\n > $J\tq; CLIENT LIST ID 1 > $",
+    "CLIENT LIST TYPE normal > $; CLIENT NO-EVICT x > -ERR; SCRIPT FLUSH ASYNC > +OK",
+    "MULTI > +OK; UNWATCH > +QUEUED; EVAL a -1 > +QUEUED; EXEC > *2; MSET @ 1 @x > -ERR wrong",
+    // The commands of a pipeline take effect in order, however a node executes them.
+    "SET @ 1 > +OK; KEYS @ > *1; DEL @ > :1; KEYS @ > *0; SET @ 2 > +OK; DEL @ > :1",
+    "SET @ 1 > +OK; RANDOMKEY > $; HSCAN @ 0 > -WRONGTYPE; DEL @ > :1; HSCAN @ 0 > *2",
+    "MSET @a 1 @b 1 @c 1 > +OK; SET @c 2 > +OK; TOUCH @a @b @c > :3; GETDEL @c > $2",
+    "MSET @a 1 @b 1 > +OK; UNLINK @a @b @c > :2; EXISTS @a @b > :0; GET @b > _",
+    "MULTI > +OK; INCR @ > +QUEUED; EXEC > *1; INCR @ > :2; GET @ > $2; DEL @ > :1",
+    // A transaction that does not run has no effect.
+    "MULTI > +OK; SET @ 1 > +QUEUED; DISCARD > +OK; MULTI > +OK; EXEC > *0; GET @ > _",
+    "WATCH {@}a {@}b > +OK; SET {@}b 1 > +OK; MULTI > +OK; DEL {@}b > +QUEUED; EXEC > _",
+    "CLIENT ONCE 1 1 > +OK; DISCARD > -ERR; INCR @ > :1; INCR @ > :2; DEL @ > :1",
+};
+
+// This conversation is rarely drawn, because it makes an object with more keys than one read
+// returns. That slows down the scans of all clients until the keys expire.
+constexpr char kConversationOfManyKeys[] =
+    "EVAL \"for i=1,1100 do redis.call('SET',KEYS[1]..i,'','PX',1000) end\" 1 {@}\r\n > ; "
+    "KEYS {@}* > *; SCAN 0 MATCH {@}1 COUNT 256 > *2";
+
+}  // namespace
+
+Queries DrawConversation(RandomStream& random, const std::string& unique) {
+  const char* const text = random.Below(512) == 1
+                               ? kConversationOfManyKeys
+                               : kConversations[random.Below(std::size(kConversations))];
+  Queries queries;
+  const std::vector<std::string> steps =
+      absl::StrSplit(absl::StrReplaceAll(text, {{"@", "resp:talk:" + unique + ":"}}), "; ");
+  for (const std::string& step : steps) {
+    const std::vector<std::string> halves = absl::StrSplit(step, " > ");
+    const Words words = absl::StrSplit(halves.at(0), ' ');
+    queries.push_back({words, halves.at(1), halves[0].ends_with('\n') ? halves[0] : ""});
+  }
+  return queries;
+}
+
+}  // namespace paxosstore::sim::resp

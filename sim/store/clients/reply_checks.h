@@ -1,0 +1,46 @@
+// The oracles that need only the replies to one operation. Each describes a violation, or returns
+// nullopt if there is none.
+#ifndef PAXOSSTORE_SIM_STORE_CLIENTS_REPLY_CHECKS_H_
+#define PAXOSSTORE_SIM_STORE_CLIENTS_REPLY_CHECKS_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/reply.h"
+#include "sim/store/clients/exchange.h"
+
+namespace paxosstore::sim::resp {
+
+// Checks the answers to a pipeline of INCR and GET on one counter that nobody resets. Each must
+// show the effects of the commands before it, and none of a command after it.
+std::optional<std::string> FindWrongCount(const Answers& answers);
+
+// Checks `received`, the numbers of one publisher's messages in the order in which a subscriber
+// got them. `published[i]` is the outcome of the PUBLISH of message i. Unless `expects_all`,
+// messages may be missing before the first and after the last one that was received.
+std::optional<std::string> FindWrongDelivery(const std::vector<Fate>& published,
+                                             const std::vector<size_t>& received, bool expects_all);
+
+// Checks the replies of scripts that ran in this order. Each is an array of four integers: the time
+// in seconds and microseconds, and two random numbers.
+std::optional<std::string> FindRepetition(const std::vector<model::Reply>& replies);
+
+// Checks the reply to CLUSTER SLOTS of the node with the id `self` (CLUSTER MYID), which reports
+// that it has no majority. It must not come first for all slots if other nodes hold them too.
+std::optional<std::string> FindFalseClaim(const model::Reply& slots, const std::string& self);
+
+// Returns the number after " `field`=" in the line of the connection `name` in `list`, a reply to
+// CLIENT LIST. Returns nullopt if there is no such line or field.
+std::optional<uint64_t> FieldOfClient(const std::string& list, const std::string& name,
+                                      const std::string& field);
+// Checks that `list`, a reply to CLIENT LIST, shows at most `bytes_max` bytes of unsent replies for
+// the connection `name`.
+std::optional<std::string> FindExcessOutput(const std::string& list, const std::string& name,
+                                            uint64_t bytes_max);
+
+}  // namespace paxosstore::sim::resp
+
+#endif  // PAXOSSTORE_SIM_STORE_CLIENTS_REPLY_CHECKS_H_

@@ -1,0 +1,82 @@
+// The clients of a run with whole nodes. They speak RESP over the byte streams of one event loop,
+// so the simulator and `paxsim real` use the same ones. Their oracles check what the documents
+// promise to clients.
+#ifndef PAXOSSTORE_SIM_STORE_CLIENTS_RESP_CLIENTS_H_
+#define PAXOSSTORE_SIM_STORE_CLIENTS_RESP_CLIENTS_H_
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/runtime/event_loop.h"
+#include "sim/kernel/decisions.h"
+#include "sim/kernel/judge.h"
+#include "sim/store/clients/cluster_facts.h"
+#include "sim/store/history/history.h"
+#include "sim/store/workload/client_observer.h"
+#include "sim/store/workload/client_session.h"
+#include "sim/store/workload/workload_spec.h"
+
+namespace paxosstore::sim {
+
+class RespClients {
+ public:
+  // All pointers must outlive the clients.
+  struct Context {
+    EventLoop* loop;
+    const ClusterFacts* cluster;
+    const WorkloadSpec* spec;
+    Decisions* decisions;
+    // The actor that keys the random choices of each client, WorkloadSpec::clients in all.
+    std::vector<ActorId> actors;
+    // The history of the objects ObjectNames(*spec).
+    History* history;
+    Judge* judge;
+    // If not null, each operation is appended here when it begins, for WorkloadSpec::script.
+    std::vector<ScriptedOperation>* tape = nullptr;
+    ClientObserver* observer = nullptr;
+    // If set, this callback receives one line for each request, reply and closed connection.
+    std::function<void(const std::string&)> trace = nullptr;
+  };
+
+  explicit RespClients(Context context);
+  // Call this on the loop, or while the loop is not running.
+  ~RespClients();
+
+  // The next six functions may be called from outside the loop. They take effect on it.
+  void Begin();
+  // Lets no new operation begin until ExpectAnswers. Scripted clients ignore this.
+  void Pause();
+  // From now on the clients behave well, and an operation that cannot be done at any settled member
+  // fails the run.
+  void ExpectAnswers();
+  // Lets no new operation begin. Blocking commands and subscriptions end within seconds.
+  void Stop();
+  // Reads every key at some node, records the reads in the history, and makes the checks that need
+  // a quiet cluster. REQUIRES: Stop was called, and idle().
+  void ReadAllKeys();
+  // Sends FLUSHALL, and checks that keys are gone. This removes the keys of everybody else too, and
+  // the history does not record it, so nothing may read keys afterwards. REQUIRES: as ReadAllKeys.
+  void FlushAll();
+
+  // Returns true if no operation is in progress.
+  bool idle() const;
+  // Describes an operation that is in progress. REQUIRES: !idle().
+  std::string DescribeOpenOperation() const;
+  // Completes the history for the linearizability check. Operations in progress count as unknown.
+  void Finish();
+  const ClientCounters& counters() const;
+
+ private:
+  struct State;
+
+  // Runs `step` on the loop, unless the clients have been destroyed by then.
+  void Post(void (*step)(State&));
+
+  std::shared_ptr<State> state_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_CLIENTS_RESP_CLIENTS_H_

@@ -1,0 +1,78 @@
+#include "sim/store/operator/backups.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/store/operator/node_control.h"
+#include "sim/store/operator/procedure_steps.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr char kBackupFile[] = "keys.backup";
+
+}  // namespace
+
+std::optional<TakenBackup> TakeBackup(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  const auto is_old = [&](NodeId node) { return PlaysOldVersion(cluster, node); };
+  if (std::ranges::any_of(cluster.nodes(), is_old)) return std::nullopt;
+  const Instant start = cluster.now();
+  RandomStream random = desk.Draw("operator's backup");
+  // A page of a backup has 256 objects of one shard.
+  // With tiny queues, writing and reading more keys than that would take minutes.
+  const ShardOptions& shard = cluster.world().shard;
+  const bool has_room = std::min(shard.queue_total_max, shard.queue_per_object_max) >= 256;
+  const uint32_t count =
+      random.Below(3) == 2 && has_room ? 300 * std::min(cluster.world().shards, 2u) : 28;
+  TakenBackup backup{{}, KeyBatch::Write(desk, count)};
+  bool kills = random.Below(3) == 2;
+  const bool is_taken = Insist(desk, "take a backup", [&] {
+    OperatorDesk::Invocation invocation{
+        {"backup", DrawMemberAddress(desk), WorkPath(kBackupFile), "--timeout", "30"}};
+    if (std::exchange(kills, false)) invocation.kill_after = DrawKillTime(desk);
+    OperatorDesk::Outcome outcome = desk.Run(invocation);
+    const bool has_file = outcome.files.contains(kBackupFile);
+    if (outcome.code.has_value() && has_file != (outcome.code == 0)) {
+      cluster.judge().Fail(kCommandsDoWhatTheySayName, std::string("`backup` leaves ") +
+                                                           (has_file ? "a" : "no") +
+                                                           " file after " + Describe(outcome));
+    }
+    if (outcome.code.value_or(0) != 0 && backup.keys.complete() && NothingHinders(cluster, start) &&
+        cluster.status().QuietSince(start))
+      cluster.judge().Fail(kCommandsSucceedName, "`backup` ends with " + Describe(outcome));
+    // The file appears only when it is complete, so that of a killed command counts too.
+    backup.contents = outcome.files[kBackupFile];
+    return has_file ? absl::OkStatus() : StatusOf(outcome);
+  });
+  if (!is_taken) return std::nullopt;
+  return backup;
+}
+
+void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
+  NodeCluster& cluster = desk.cluster();
+  const Instant start = cluster.now();
+  backup.keys.Destroy(desk);
+  const auto run = [&](std::optional<Duration> kill_after) {
+    return desk.Run({{"restore", DrawMemberAddress(desk), WorkPath(kBackupFile)},
+                     {{kBackupFile, backup.contents}},
+                     kill_after});
+  };
+  if (desk.Draw("operator's restore").Below(3) == 2) run(DrawKillTime(desk));
+  // A transaction of `restore` has up to 1 MiB. Only a scenario can set a size limit below that.
+  const bool has_small_limit = cluster.world().shard.object_bytes_max < (1 << 20);
+  bool exceeds_limit = false;
+  const bool has_ended = Insist(desk, "restore a backup", [&] {
+    const OperatorDesk::Outcome outcome = run(std::nullopt);
+    exceeds_limit = has_small_limit && outcome.code == 2 &&
+                    outcome.errors.find("would hold more than") != std::string::npos;
+    if (exceeds_limit) return absl::OkStatus();
+    if (outcome.code != 0 && NothingHinders(cluster, start))
+      cluster.judge().Fail(kCommandsSucceedName, "`restore` ends with " + Describe(outcome));
+    return StatusOf(outcome);
+  });
+  if (has_ended && !exceeds_limit)
+    backup.keys.Verify(desk, kCopiesAreCompleteName, "after `backup` and `restore`");
+}
+
+}  // namespace paxosstore::sim

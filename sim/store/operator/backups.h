@@ -1,0 +1,27 @@
+// The procedures `paxosctl backup` and `restore`. Both block, and require a fiber of the desk.
+#ifndef PAXOSSTORE_SIM_STORE_OPERATOR_BACKUPS_H_
+#define PAXOSSTORE_SIM_STORE_OPERATOR_BACKUPS_H_
+
+#include <optional>
+#include <string>
+
+#include "sim/store/operator/key_batch.h"
+#include "sim/store/operator/operator_desk.h"
+
+namespace paxosstore::sim {
+
+struct TakenBackup {
+  std::string contents;  // the file
+  KeyBatch keys;         // keys that were acknowledged just before the backup began
+};
+
+// Writes keys and takes a backup, while other procedures may run. Returns nullopt if a node plays
+// a version without backups, or the run has failed.
+std::optional<TakenBackup> TakeBackup(OperatorDesk& desk);
+// Destroys the operator's keys of `backup`, restores it, and requires them to be back. It rolls the
+// clients' keys back too. REQUIRES: the faults and the clients have ended.
+void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_OPERATOR_BACKUPS_H_

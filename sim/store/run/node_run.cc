@@ -1,0 +1,215 @@
+// The phases and final checks of a run with whole nodes.
+#include <algorithm>
+#include <stdexcept>
+#include <utility>
+
+#include "core/base/check.h"
+#include "sim/store/clients/resp_clients.h"
+#include "sim/store/operator/node_control.h"
+#include "sim/store/run/fault_plan.h"
+#include "sim/store/run/node_injector.h"
+#include "sim/store/run/scenario_run.h"
+#include "sim/store/trace/node_recorder.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr char kProgressName[] = "progress after healing";
+// A new cluster counts as free of faults this long after its nodes have become ready.
+constexpr Duration kFoundingEndsAfter = Milliseconds(300);
+// Each step of a procedure has a limit of its own. This one ends a procedure that never stops.
+constexpr Duration kProceduresMax = Seconds(600);
+
+NodePrograms& InstalledPrograms() {
+  static NodePrograms& programs = *new NodePrograms;
+  return programs;
+}
+
+class NodeRun final : public ScenarioRun {
+ public:
+  NodeRun(const Scenario& scenario, uint64_t seed, const RunOptions& options);
+  ~NodeRun() override;
+
+ private:
+  void Execute() override;
+  void RunPhases();
+  void AddCounters(RunReport* report) override {
+    if (clients_ != nullptr) report->clients = clients_->counters();
+    report->completed = cluster_.status().completed();
+  }
+  void Finish() override {
+    if (recorder_ != nullptr) recorder_->Finish();
+  }
+
+  // The main function of the clients' machine.
+  int RunClients(System& system);
+  // Waits until the initial members serve, and then declares the cluster free of faults.
+  void AwaitFounding();
+  // Runs until `pending` returns nullopt. If that takes longer than `limit`, fails the run with the
+  // text that `pending` returns. Returns false if the run is over.
+  bool Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending);
+  bool AwaitProcedures();
+  bool AwaitClients();
+  bool Recover();
+  bool CalmPhase();
+
+  NodeCluster cluster_;
+  const std::unique_ptr<NodeRecorder> recorder_;  // null unless the run is recorded
+  OperatorDesk desk_{&cluster_};
+  Procedures procedures_{&desk_};
+  NodeInjector injector_;
+  Computer& client_machine_ = cluster_.AddComputer("clients");
+  std::vector<ActorId> client_actors_;
+  RespClients* clients_ = nullptr;  // owned by RunClients
+};
+
+NodeRun::NodeRun(const Scenario& scenario, uint64_t seed, const RunOptions& options)
+    : ScenarioRun(scenario, seed, options),
+      cluster_(seed, WorldOptionsOf(scenario, options), scenario.node, InstalledPrograms()),
+      recorder_(options.recording == nullptr
+                    ? nullptr
+                    : std::make_unique<NodeRecorder>(&cluster_, options.recording)),
+      injector_(&desk_, &procedures_, PlanFaults(scenario, seed)) {
+  Attach(&cluster_, &injector_, &cluster_.history());
+  if (recorder_ != nullptr) injector_.set_observer(recorder_->faults());
+  for (uint32_t client = 1; client <= scenario.workload.clients; ++client)
+    client_actors_.push_back(cluster_.queue().AddActor("c" + std::to_string(client)));
+  client_machine_.set_command(
+      {"clients", [this](System& system, const auto&) { return RunClients(system); }});
+}
+
+// The processes refer to members of this object, so they have to end first.
+NodeRun::~NodeRun() {
+  cluster_.set_trace(nullptr);
+  cluster_.KillProcess(client_machine_.id());
+  buggify_.reset();
+}
+
+int NodeRun::RunClients(System& system) {
+  const std::unique_ptr<EventLoop> loop = system.NewLoop();
+  RespClients::Context context{loop.get(),
+                               &cluster_.status(),
+                               &scenario_.workload,
+                               &cluster_.decisions(),
+                               client_actors_,
+                               &cluster_.history(),
+                               &judge()};
+  if (options_.tape) context.tape = &operations_;
+  if (recorder_ != nullptr) context.observer = recorder_->clients();
+  if (cluster_.tracing()) context.trace = [this](const std::string& line) { cluster_.Trace(line); };
+  RespClients clients(std::move(context));
+  clients_ = &clients;
+  clients.Begin();
+  loop->Run();
+  return 0;
+}
+
+void NodeRun::AwaitFounding() {
+  ClusterStatus& status = cluster_.status();
+  const auto all_serve = [&] {
+    return std::ranges::all_of(status.settled_members(),
+                               [this](NodeId node) { return cluster_.serving(node); });
+  };
+  if (!desk_.WaitUntil(all_serve, scenario_.fault_time)) return;
+  desk_.Sleep(kFoundingEndsAfter);
+  if (status.faults() == 0) status.EndDisturbance();
+}
+
+bool NodeRun::Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending) {
+  for (const Instant end = cluster_.now() + limit;
+       const std::optional<std::string> what = pending();) {
+    if (cluster_.now() >= end) {
+      judge().Fail(kProgressName, *what + " has not ended after " + ToString(limit));
+      return false;
+    }
+    if (!Pass(EventBudget::kCheckEvery)) return false;
+  }
+  return !judge().failed();
+}
+
+bool NodeRun::AwaitProcedures() {
+  return Await(kProceduresMax, [this] { return desk_.Unfinished(); });
+}
+
+bool NodeRun::AwaitClients() {
+  return Await(scenario_.convergence_max, [this]() -> std::optional<std::string> {
+    if (clients_->idle()) return std::nullopt;
+    return clients_->DescribeOpenOperation();
+  });
+}
+
+// Ends the faults, lets the operator finish, and waits until `paxosctl health` is content.
+bool NodeRun::Recover() {
+  injector_.Heal();
+  if (buggify_.has_value()) buggify_->Stop();
+  const uint64_t before = events();
+  const auto is_over = [&] {
+    return !desk_.Unfinished().has_value() || budget_.PausesClients(events() - before);
+  };
+  if (!PassUntil(scenario_.grace, is_over)) return false;
+  clients_->Pause();
+  if (!AwaitProcedures()) return false;
+  desk_.Begin("the wait for a healthy cluster", /*exclusive=*/true, [this] {
+    if (AwaitHealthy(desk_, scenario_.convergence_max)) return;
+    judge().Fail(kProgressName,
+                 "the cluster does not become healthy: " + Describe(RunHealth(desk_)));
+  });
+  return AwaitProcedures();
+}
+
+bool NodeRun::CalmPhase() {
+  // A retransmission or a time-out from the fault phase may still be under way.
+  if (!cluster_.status().FaultFreeSince(cluster_.now()) && !Pass(scenario_.grace)) return false;
+  cluster_.status().EndDisturbance();
+  clients_->ExpectAnswers();
+  const Instant begin = cluster_.now();
+  const uint64_t enough =
+      clients_->counters().ok + EventBudget::kCalmOperations * scenario_.workload.clients;
+  if (!PassUntil(calm_time_, [&] { return clients_->counters().ok >= enough; })) return false;
+  calm_time_ = cluster_.now() - begin;
+  clients_->Stop();
+  return Pass(EventBudget::kCheckEvery) && AwaitClients();
+}
+
+// An exception that no program catches would abort a real process.
+void NodeRun::Execute() {
+  try {
+    RunPhases();
+  } catch (const std::logic_error& error) {
+    judge().Fail("check",
+                 std::string("a program ends with an uncaught exception: ") + error.what());
+  }
+}
+
+void NodeRun::RunPhases() {
+  // With a short time-out, load alone can make the outcome of a request unknown.
+  const bool is_impatient = scenario_.world.shard.request_timeout < ShardOptions().request_timeout;
+  if (buggify_.has_value() || is_impatient) cluster_.status().Disturb();
+  cluster_.StartAll();
+  cluster_.Start(client_machine_.id());
+  desk_.Begin("the founding", /*exclusive=*/false, [this] { AwaitFounding(); });
+  if (PassFaults() && Recover() && CalmPhase()) {
+    clients_->ReadAllKeys();
+    if (Pass(EventBudget::kCheckEvery) && AwaitClients()) {
+      procedures_.RunFinal();
+      if (AwaitProcedures()) clients_->FlushAll();
+      if (Pass(EventBudget::kCheckEvery)) AwaitClients();
+    }
+  }
+  if (clients_ == nullptr || judge().failed()) return;
+  clients_->Finish();
+  CheckLinearizability();
+}
+
+}  // namespace
+
+void SetNodePrograms(NodePrograms programs) { InstalledPrograms() = std::move(programs); }
+
+std::unique_ptr<ScenarioRun> MakeNodeRun(const Scenario& scenario, uint64_t seed,
+                                         const RunOptions& options) {
+  CHECK_MSG(InstalledPrograms().paxosstored != nullptr,
+            "this binary has not called SetNodePrograms");
+  return std::make_unique<NodeRun>(scenario, seed, options);
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Runs with whole nodes repeat exactly, and work with the same commands as runs of shards.
+# Usage: whole_nodes_test.sh PATH/TO/paxsim, from the source folder.
+source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
+
+# Each seed runs a second time in another process, after other seeds have run in the first one.
+expect SeedsPassAndRepeat 0 'All 30 runs passed' campaign whole_nodes --seeds 30 --rerun 1 --canary 0 --jobs 1
+
+cat >"$work/small.textproto" <<'END'
+level: "nodes"
+repair: true
+workload { clients: 2 pipelines: "1/2" }
+event { at: "600ms" procedure { name: "backup" node: 1 } }
+event { at: "700ms" mistake { name: "wrong secret" node: 2 variant: 2 } }
+phases { faults: "2s" grace: "500ms" calm: "200ms" }
+END
+expect TheOperatorRunsPaxosctl 0 'sees paxosctl restore .*: exit code 0' run "$work/small.textproto" --verbose
+expect AMistakeIsCounted 0 'mistake: wrong secret' run "$work/small.textproto"
+expect ARunIsDrawn 0 '^passed' run "$work/small.textproto" --trace "$work/run.html"
+holds ThePageHasTheLogs grep -q 'ready: clients are served' "$work/run.html"
+expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug WrongSecretAdmitted --out "$work/small.failure.textproto"
+expect AndReplayed 1 'bit for bit' replay "$work/small.failure.textproto"
+
+sed '/^level/d' "$work/small.textproto" >"$work/shards.textproto"
+expect ProceduresNeedWholeNodes 2 'level: has to be "nodes"' run "$work/shards.textproto"
+sed 's/wrong secret/wrong turn/' "$work/small.textproto" >"$work/unknown.textproto"
+expect AnUnknownMistakeIsNamed 2 'unknown.textproto:5:.*wrong secret' run "$work/unknown.textproto"
+exit $failed
