@@ -77,7 +77,8 @@ struct Process::Life {
   std::map<TimerId, absl::AnyInvocable<void()>> timers;
   std::vector<std::pair<std::type_index, std::shared_ptr<void>>> objects;
   std::unique_ptr<ProcessStreams> streams;
-  paxosstore::sim::Life number;  // the life of the actor
+  // The event queue's number for this life of the process, which each crash or kill increases.
+  paxosstore::sim::Life number;
   bool watches_events = false;
   bool serves = false;
   Life* previous = nullptr;  // links the abandoned lives, so that leak checkers do not report them

@@ -63,7 +63,8 @@ class ProcessStreams::Waiter {
   SocketId id_;
 
  private:
-  std::optional<std::list<Waiter*>::iterator> position_;  // in Loop::waiters
+  // This object's position in its event loop's list of waiters, or nullopt if it is not listed.
+  std::optional<std::list<Waiter*>::iterator> position_;
 };
 
 class ProcessStreams::SimStream : public Stream, public Waiter {

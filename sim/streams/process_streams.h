@@ -1,8 +1,8 @@
 // The Streams of one event loop of a simulated process. It turns the sockets of a SocketTable into
 // asynchronous operations.
 //
-// An operation is carried out on the loop once its socket is ready. So while the process is paused,
-// received bytes stay in the kernel's buffer and the window closes.
+// A read takes its bytes from the socket only when the event loop runs it. So a paused process
+// reads nothing, its receive buffer fills up, and TCP flow control stops the sender.
 #ifndef PAXOSSTORE_SIM_STREAMS_PROCESS_STREAMS_H_
 #define PAXOSSTORE_SIM_STREAMS_PROCESS_STREAMS_H_
 

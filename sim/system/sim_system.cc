@@ -16,7 +16,8 @@ class SeededRandom : public Random {
   RandomStream stream_;
 };
 
-// Keeps a signal handler registered.
+// The result of System::WatchSignals. The process calls the signal handler while this object
+// exists.
 struct SignalWatch : Pending {
   std::shared_ptr<void> handler;
 };

@@ -69,7 +69,8 @@ class Dump {
       if (flags_.key.has_value() && line.object != ObjectOfKey(*flags_.key)) return true;
       --*left_;
       const std::string text = flags_.json ? JsonLine(ToJson(line, shard.folder)) : ToText(line);
-      // A reader such as `head` may have closed the pipe.
+      // The dump ends if its output cannot be written, for example into a pipe that `head` has
+      // closed.
       if (!system_.console().Print(text)) *left_ = 0;
       return true;
     };

@@ -9,8 +9,9 @@
 
 namespace paxosstore::sim::resp {
 
-// Returns one operation, or the several operations of a pipeline. They have only a kind, an object,
-// commands and a node. `number` is the operation number of the first one.
+// Draws the client's next operation, or all operations of its next pipeline. Only their fields
+// `kind`, `object`, `commands` and `node` are set; the client fills in the others when an operation
+// begins. `number` is the client's sequence number of the first one, which keys the random choices.
 std::vector<ScriptedOperation> DrawOperations(Caller& caller, uint64_t number);
 
 }  // namespace paxosstore::sim::resp

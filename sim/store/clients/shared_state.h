@@ -40,7 +40,8 @@ struct SharedState {
 
   const RespClients::Context context;
   const CommandMaker commands;
-  std::vector<Load> loads;  // by object
+  // The load on each object of the workload, indexed by the object's number.
+  std::vector<Load> loads;
   ClientCounters counters;
   KeyLedger keys, fields;
   JobLedger jobs;

@@ -97,7 +97,9 @@ class Mistake {
   NodeId victim_;
   std::vector<NodeId> others_;
   std::string key_;
-  int64_t counter_ = 0;  // the largest value of key() that any node has returned
+  // The operator increments a counter under `key_` to detect stale data. This is the largest value
+  // of that counter that any node has returned.
+  int64_t counter_ = 0;
   // For each machine, the number of the first line of its log that HasLogged searches.
   std::map<NodeId, size_t> first_line_;
 };

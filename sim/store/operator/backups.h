@@ -11,7 +11,7 @@
 namespace paxosstore::sim {
 
 struct TakenBackup {
-  std::string contents;  // the file
+  std::string contents;  // the bytes of the backup file
   KeyBatch keys;         // keys that were acknowledged just before the backup began
 };
 

@@ -25,11 +25,12 @@ using HeldSlots = std::map<NodeId, SlotSet>;
 // One command of `paxosctl cluster`, and what it promises.
 struct ClusterChange {
   std::string verb;
-  std::vector<std::string> arguments = {};  // those after the address of a member
-  std::set<NodeId> receivers = {};          // the nodes that get slots
-  std::set<NodeId> leavers = {};            // the nodes that may lose all their slots
-  std::set<NodeId> givers = {};             // the nodes that the command names or replaces
-  bool must_be_accepted = false;            // whether a refusal of the dry run is wrong
+  // The arguments of the paxosctl command that follow the address of a member.
+  std::vector<std::string> arguments = {};
+  std::set<NodeId> receivers = {};  // the nodes that get slots
+  std::set<NodeId> leavers = {};    // the nodes that may lose all their slots
+  std::set<NodeId> givers = {};     // the nodes that the command names or replaces
+  bool must_be_accepted = false;    // whether a refusal of the dry run is wrong
   // Describes what is wrong with the slots of one shard afterwards, or returns an empty string.
   // `was_alone` tells that no other command can still take effect.
   std::function<std::string(HeldSlots, bool was_alone)> find_flaw;

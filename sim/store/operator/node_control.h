@@ -15,8 +15,10 @@ std::string WorkPath(const std::string& name);
 // The files in a node's kConfigDirectory, in the form that paxosctl accepts. Simulated nodes run
 // with sizes and times that are too small for production, and only paxosstored has --any-size.
 struct ToolFiles {
-  FileTree files;        // the secret, and the configuration without the settings of shards
-  std::string settings;  // the lines that were left out
+  FileTree files;  // the secret, and the configuration without the settings of shards
+  // The shard settings that were removed from the configuration file, because paxosctl refuses
+  // them.
+  std::string settings;
 };
 ToolFiles ToolFilesOf(NodeCluster& cluster, NodeId node);
 

@@ -38,7 +38,8 @@ class WaitRecorder final : public sim::ClientObserver {
 
  private:
   const sim::ClusterFacts* const cluster_;
-  std::map<uint32_t, Wait> open_;  // by client
+  // The wait that each client is in, keyed by the client's number.
+  std::map<uint32_t, Wait> open_;
   std::vector<Wait> waits_;
 };
 

@@ -60,7 +60,9 @@ class NodeRun final : public ScenarioRun {
   NodeInjector injector_;
   Computer& client_machine_ = cluster_.AddComputer("clients");
   std::vector<ActorId> client_actors_;
-  RespClients* clients_ = nullptr;  // owned by RunClients
+  // The clients, which the process on `client_machine_` owns. This is null until that process
+  // starts.
+  RespClients* clients_ = nullptr;
 };
 
 NodeRun::NodeRun(const Scenario& scenario, uint64_t seed, const RunOptions& options)

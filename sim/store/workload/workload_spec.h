@@ -128,7 +128,7 @@ struct RespUse {
   Ratio resp2;  // the chance that a connection speaks RESP2 instead of RESP3
 
   // The chances that the requests which a client sends together are sent in this way.
-  Ratio inline_commands;  // as lines of text
+  Ratio inline_commands;  // the chance that a command is sent as a line of text
   Ratio split_bytes;      // in up to nine pieces, with pauses
   Ratio late_reads;       // The client reads no reply for up to 400 ms.
   Ratio hangups;          // The client closes, half-closes or resets the connection at some byte.
