@@ -193,11 +193,7 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   const Object* const held =
       object != nullptr && core.backlog.IsFull() ? objects.Peek(*object) : nullptr;
   if ((held == nullptr || !held->HasBatch()) && core.backlog.Ignores(message)) return;
-  // A replica that may still bootstrap would record the excluded objects as having lost their
-  // votes. If a majority did that, no quorum could ever vouch for those objects again.
-  if (!message.excluded.empty() &&
-      (members.generations->blank != 0 || members.generations.bootstrapping()))
-    return;
+  if (rejoining_.ComesBeforeBootstrap(message)) return;
   objects.inheritance.Exclude(message.excluded);
   if (core.failed) return;
   struct Dispatch {

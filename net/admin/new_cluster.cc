@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/elements/element_batch.h"
 #include "core/runtime/files.h"
@@ -15,16 +16,18 @@ namespace {
 // After this many bytes were written to a shard, the writer waits until they are durable.
 constexpr uint64_t kWrittenAtOnce = 16 << 20;
 constexpr size_t kCopiedAtOnce = 1 << 20;
+constexpr uint64_t kSegmentBytesMin = 2 << 20;
 
 // The newly created store of one shard.
 class NewShard {
  public:
-  absl::Status Open(System& system, const std::string& folder) {
+  absl::Status Open(System& system, const std::string& folder, uint64_t segment_bytes) {
     loop_ = system.NewLoop();
     ASSIGN_OR_RETURN(disk_, system.files().OpenDisk(folder, loop_.get()));
     storage::StoreOptions options;
-    options.spare_segments =
-        0;  // A node makes its own spares, so they need not be written and copied.
+    options.segment_bytes = segment_bytes;
+    // A node makes its own spares, so they need not be written and copied.
+    options.spare_segments = 0;
     options.salt = system.NewRandom()->Next(Draw::kKnob);
     absl::Status opened;
     ASSIGN_OR_RETURN(store_,
@@ -99,6 +102,21 @@ Generations NextGeneration(const std::vector<CopiesOfShard>& copies, const DataI
   return generations;
 }
 
+// Returns the size of the new log segments. Segments are preallocated, so they are smaller than
+// the default if all files of the old cluster were.
+uint64_t SegmentBytesFor(FileSystem& files, const std::vector<CopiesOfShard>& copies) {
+  uint64_t largest = kSegmentBytesMin;
+  for (const CopiesOfShard& shard : copies) {
+    for (const auto& copy : shard) {
+      for (const std::string& name :
+           files.List(copy->folder()).value_or(std::vector<std::string>()))
+        largest =
+            std::max(largest, files.Stat(copy->folder() + "/" + name).value_or(FileInfo()).size);
+    }
+  }
+  return std::min(largest, storage::StoreOptions().segment_bytes);
+}
+
 std::string NodeFolder(const std::string& to, NodeId node) {
   return to + "/node-" + ToString(node);
 }
@@ -149,12 +167,15 @@ absl::StatusOr<NewClusterReport> MakeNewCluster(System& system,
                                                 const std::string& to) {
   const std::string first = NodeFolder(to, identity.members[0]);
   RETURN_IF_ERROR(MakeDirectories(system.files(), first));
+  if (PLANTED_BUG(kRecoverWritesIdentityFirst))
+    RETURN_IF_ERROR(WriteDataIdentity(system, first, identity));
   const Generations generations = NextGeneration(copies, identity);
   NewClusterReport report;
   const Placement placement = identity.MakePlacement();
+  const uint64_t segment_bytes = SegmentBytesFor(system.files(), copies);
   std::vector<NewShard> shards(placement.shards());
   for (size_t i = 0; i < shards.size(); ++i)
-    RETURN_IF_ERROR(shards[i].Open(system, first + "/shard-" + std::to_string(i)));
+    RETURN_IF_ERROR(shards[i].Open(system, first + "/shard-" + std::to_string(i), segment_bytes));
   for (const CopiesOfShard& old : copies) {
     RETURN_IF_ERROR(ForEachNewest(old, [&](const NewestObject& object) {
       if (object.unreadable) {

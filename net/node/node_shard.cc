@@ -94,6 +94,11 @@ void NodeShard::Drain(Work drained) {
 ShardHost::StorageOptions NodeShard::OnOpening() {
   shard_log_.OnOpening(Now());
   storage::StoreOptions options = config_->store;
+  if (disk_->FreeBytes() < options.segment_bytes) {
+    shard_log_.Warn("the disk of " + shard_log_.folder() +
+                    " has no room for a log segment: if the log needs one, this node does not "
+                    "serve until space is freed");
+  }
   options.salt = random_->Next(Draw::kKnob);
   options.repair = config_->CountInitialMembers() > 1;
   if (is_connected_)

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "absl/strings/str_format.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/files.h"
 #include "net/admin/cluster_view.h"
@@ -19,6 +20,8 @@
 
 namespace paxosstore::admin {
 namespace {
+
+constexpr char kUnprovenLine[] = "unproven\n";
 
 struct NewMachine {
   bool replaces = false;
@@ -35,7 +38,7 @@ absl::StatusOr<int> WriteToken(System& system, const std::string& file,
   config::Config message;
   google::protobuf::TextFormat::ParseFromString(text, &message);
   message.set_self(config.self.value());
-  JoinToken token{settings::WriteLines(message), secret.accepts_unproven ? "unproven\n" : ""};
+  JoinToken token{settings::WriteLines(message), secret.accepts_unproven ? kUnprovenLine : ""};
   for (const std::string& key : secret.keys) token.secret += key + "\n";
   RETURN_IF_ERROR(WriteNewPrivateFile(system, out, ToLine(token) + "\n"));
   Print(system, "%s: created. Copy it to the new machine, for paxosctl cluster join or replace.\n",
@@ -122,6 +125,8 @@ absl::Status WriteSecret(System& system, const NodeConfig& config, const std::st
   if (secret.empty()) return LoadSecret(system, config).status();
   if (!system.files().Stat(path).ok()) return WriteNewPrivateFile(system, path, secret);
   ASSIGN_OR_RETURN(const net::ClusterSecret there, LoadSecret(system, config));
+  if (there.keys.empty() && secret == kUnprovenLine && !PLANTED_BUG(kJoinRefusesOwnSecret))
+    return absl::OkStatus();
   for (const std::string& key : there.keys) {
     if (secret.find(key) != std::string::npos) return absl::OkStatus();
   }

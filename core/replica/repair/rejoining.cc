@@ -26,7 +26,10 @@ void Rejoining::Begin() {
   attempt_->timeout = core_->options.resend_after;
   // Rejoining must resume after a restart, because some replicas may know the new generation by
   // then.
-  members_->generations.Write([this] { AskAll(); });
+  members_->generations.Write([this] {
+    attempt_->is_durable = true;
+    AskAll();
+  });
 }
 
 std::set<NodeId> Rejoining::Others() const {
@@ -210,6 +213,9 @@ void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
   if (attempt_ == nullptr &&
       heartbeats_->IsOutdated(generations.own, query.known, query.known_upto))
     return heartbeats_->StopAsOutdated(from);
+  // Others must not learn the id of an empty disk before it is durable. After a power cut the disk
+  // would get another id, and they would take it for the replacement of a lost one.
+  if (generations.blank != 0 && !attempt_->is_durable && !PLANTED_BUG(kDiskIdShownEarly)) return;
   const Generation known = std::max(generations.Of(from), query.generation);
   members_->generations.MeetEmptyDisk(from, query.blank);
   // The sender may be the last node of a new cluster to start, so ask it without waiting for the
@@ -263,6 +269,17 @@ void Rejoining::Follow(NodeId from, Generation generation) {
   if (generation <= members_->generations->Of(from)) return;
   PutAside(from, generation);
   members_->generations.Write([] {});
+}
+
+bool Rejoining::ComesBeforeBootstrap(const Message& message) const {
+  const bool bootstrapping = members_->generations.bootstrapping();
+  if (members_->generations->blank == 0 && !bootstrapping) return false;
+  if (!message.excluded.empty()) return true;
+  const bool may_be_new =
+      bootstrapping || (attempt_ != nullptr && MayBootstrap() && !attempt_->is_known_as_old);
+  const bool may_carry_entry = std::holds_alternative<PaxosMessage>(message.body) ||
+                               std::holds_alternative<ReadReply>(message.body);
+  return may_be_new && may_carry_entry && !PLANTED_BUG(kLearnsBeforeBootstrap);
 }
 
 bool Rejoining::Disregards(NodeId from, const Message& message) const {

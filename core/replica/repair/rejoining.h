@@ -69,6 +69,10 @@ class Rejoining {
   // Returns true if `message` must be ignored because its generation (the sender's count of data
   // losses) is not the one known for `from`. Messages that announce a loss are never ignored.
   bool Disregards(NodeId from, const Message& message) const;
+  // Returns true if `message` must be ignored until this replica knows whether it is new. Before
+  // that, each object that it stores is marked as having lost its votes, and the bootstrap would
+  // not remove the mark. If a majority had such marks, no quorum could vouch for the object again.
+  bool ComesBeforeBootstrap(const Message& message) const;
   // Returns the nodes that have yet to acknowledge this replica's loss of data.
   std::vector<NodeId> Awaited() const;
 
@@ -78,6 +82,8 @@ class Rejoining {
 
  private:
   struct Attempt {
+    // True once the start of this attempt, and with it the id of an empty disk, is durable.
+    bool is_durable = false;
     uint64_t round = 0;
     // The timeout after which all others are asked again. It grows with each retry, because links
     // may be slow.

@@ -26,6 +26,10 @@ struct Retrying : std::enable_shared_from_this<Retrying> {
     Queries queries = call.queries(node, attempts++ > 0);
     command = queries.back().words.front();
     Manner manner = call.may_misbehave ? caller.AnyManner() : caller.GoodManner();
+    // Each attempt of these commands lists all keys anew, which takes seconds with tiny pages. So
+    // the second attempt gets all the time that is left.
+    if (expected_since.has_value() && attempts > 1 && (command == "FLUSHALL" || command == "KEYS"))
+      manner.timeout = std::max(manner.timeout, *expected_since + kAnswerWithin - shared.now());
     manner.is_dependent = queries.size() > 1;
     Connection& connection = caller.Usual(node);
     connection.Exchange(std::move(queries), std::move(manner),

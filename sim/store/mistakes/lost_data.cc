@@ -101,17 +101,36 @@ bool InterruptFounding(Mistake& mistake) {
   };
   if (std::ranges::any_of(members, has_met_another)) return false;
   RandomStream random = mistake.desk().Draw("interrupted founding");
+  const auto draw_member = [&] { return members[random.Below(members.size())]; };
+  // Two nodes that do not reach each other cannot bootstrap, but the other nodes can. So a link
+  // that comes up late prolongs the time in which only a part of the cluster is founded.
+  const bool has_late_links = random.Below(3) != 0;
+  NodeId one, other;
+  const auto set_blocked = [&](bool blocked) {
+    if (one == other) return;
+    mistake.desk().Act([&] {
+      cluster.network().SetBlocked(one, other, blocked);
+      cluster.network().SetBlocked(other, one, blocked);
+    });
+  };
   // The steps of a founding take from microseconds to a second.
   const auto draw_pause = [&] {
-    const Duration longest = Microseconds(int64_t{100} << random.Below(13));
+    const uint64_t doublings = has_late_links ? 10 + random.Below(5) : random.Below(13);
+    const Duration longest = Microseconds(int64_t{100} << doublings);
     return random.Between(longest / 2, longest);
   };
+  cluster.status().Disturb();
   for (uint32_t cuts = 1 + mistake.Choose(6); cuts > 0; --cuts) {
+    if (has_late_links && (one == other || random.Below(2) == 0)) {
+      set_blocked(false);
+      one = draw_member();
+      other = draw_member();
+      set_blocked(true);
+    }
     mistake.desk().Sleep(draw_pause());
-    const NodeId node = members[random.Below(members.size())];
-    const bool wants_loss = random.Below(2) == 0 && members.size() >= 3;
+    const NodeId node = random.Below(3) == 0 ? mistake.victim() : draw_member();
+    const bool wants_loss = random.Below(3) != 0 && members.size() >= 3;
     mistake.desk().Act([&] {
-      cluster.status().Disturb();
       cluster.Crash(node);
       if (wants_loss &&
           (node == mistake.victim() || std::ranges::none_of(members, has_met_another)))
@@ -120,7 +139,14 @@ bool InterruptFounding(Mistake& mistake) {
     if (random.Below(2) == 0) mistake.desk().Sleep(draw_pause());
     mistake.desk().Act([&] { cluster.Start(node); });
   }
+  set_blocked(false);
   mistake.ExpectWhole();
+  for (const NodeId node : members) {
+    if (!mistake.HasLogged(node, "the data directory is stale")) continue;
+    mistake.Fail(kMistakeHarmlessName,
+                 "node " + ToString(node) +
+                     " takes its data directory for stale, although no older one was restored");
+  }
   return true;
 }
 

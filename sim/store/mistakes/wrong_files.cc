@@ -236,6 +236,7 @@ bool UseWrongSecret(Mistake& mistake) {
         mistake, {mistake.victim()}, [](auto& files) { files[0].secret = "short\n"; },
         "a key has at least");
   } else {
+    if (!mistake.cluster().options().has_secret) return false;
     ExpectRefusedByPeers(
         mistake,
         [](MachineFiles& files) { files.secret = "a key that no other node has ever had\n"; },

@@ -108,6 +108,14 @@ class TurnsMonitor final : public Monitor {
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
+    // A replica that is about to give its slots away forwards its writes, which then wait
+    // elsewhere.
+    if (const auto* query = std::get_if<ForwardQuery>(&message.body);
+        query != nullptr && objects_.contains(query->request.object)) {
+      std::erase_if(
+          objects_[query->request.object].replicas[hop.from].writes,
+          [query](const auto& write) { return write.second.client == query->request.id.client; });
+    }
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     const auto found = paxos == nullptr ? objects_.end() : objects_.find(paxos->object);
     if (found == objects_.end()) return;

@@ -50,7 +50,8 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
     }
     if (world_.initial_members > 0 && node.value() > world_.initial_members) continue;
     computer(node).WriteTree(kConfigDirectory,
-                             {{kConfigFile, TextOf(InitialFile(node))}, {kSecretFile, kSecret}});
+                             {{kConfigFile, TextOf(InitialFile(node))},
+                              {kSecretFile, options_.has_secret ? kSecret : "unproven\n"}});
     InstallNode(node);
     status_.SetSettled(node, true);
   }

@@ -58,6 +58,8 @@ class NodeCluster final : public Simulation {
   void InstallNode(NodeId machine, std::vector<std::string> flags = {}, bool supervised = true);
   // Sends SIGTERM to the node on `machine`. The run fails unless the process then exits in time.
   void Terminate(NodeId machine);
+  // Sets the password that clients, the operator and new configuration files use from now on.
+  void SetPassword(std::string password) { options_.server.password = std::move(password); }
   // Returns all lines that processes on `machine` have logged.
   const std::vector<std::string>& LogOf(NodeId machine) const;
   // Declares whether `machine` is set up wrongly on purpose. Otherwise the run fails if its node
@@ -91,7 +93,7 @@ class NodeCluster final : public Simulation {
   void OnEnd(NodeId machine, const ProcessEnd& end);
 
   const WorldOptions world_;
-  const NodeOptions options_;
+  NodeOptions options_;
   const NodePrograms programs_;
   History history_;
   ClusterStatus status_{this, &options_.server};

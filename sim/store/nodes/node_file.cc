@@ -12,15 +12,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// Uses the cheapest method of crypt(3), since each login repeats the work. Every node has its own
-// salt, as if the password had been hashed on each machine.
-std::string HashOf(const std::string& password, NodeId node) {
-  const auto memory = std::make_unique<crypt_data>();
-  return crypt_r(password.c_str(), ("$1$node" + ToString(node)).c_str(), memory.get());
-}
-
 void WriteServerSettings(const ServerSettings& server, NodeId self, config::Resp* resp) {
-  if (!server.password.empty()) resp->add_users()->set_hash(HashOf(server.password, self));
+  if (!server.password.empty()) resp->add_users()->set_hash(PasswordHash(server.password, self));
   resp->set_forward(server.forward);
   resp->set_fan_out(server.fan_out);
   if (server.output_max > 0) resp->set_output_max(std::to_string(server.output_max));
@@ -33,6 +26,13 @@ void WriteServerSettings(const ServerSettings& server, NodeId self, config::Resp
 }
 
 }  // namespace
+
+// Uses the cheapest method of crypt(3), since each login repeats the work. Every node has its own
+// salt, as if the password had been hashed on each machine.
+std::string PasswordHash(const std::string& password, NodeId node) {
+  const auto memory = std::make_unique<crypt_data>();
+  return crypt_r(password.c_str(), ("$1$node" + ToString(node)).c_str(), memory.get());
+}
 
 std::string ConfigText(const NodeFile& file, WorldOptions world, const NodeOptions& options) {
   config::Config config;

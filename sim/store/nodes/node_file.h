@@ -33,6 +33,9 @@ struct NodeFile {
   std::string data_dir = kDataDirectory;
 };
 
+// Returns the hash of `password` for the configuration file of `node`.
+std::string PasswordHash(const std::string& password, NodeId node);
+
 // Returns the text of a configuration file: `file`, followed by the settings of the scenario.
 std::string ConfigText(const NodeFile& file, WorldOptions world, const NodeOptions& options);
 

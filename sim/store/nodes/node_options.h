@@ -15,6 +15,8 @@ struct NodeOptions {
   uint32_t threads = 0;
   // If true, configuration files name the machines, and nodes have to look up their addresses.
   bool host_names = false;
+  // If false, the nodes start without a key, and accept peers that prove none.
+  bool has_secret = true;
   // The size of each send and receive buffer of the simulated TCP.
   uint64_t socket_buffer_bytes = 64 << 10;
   ServerSettings server;

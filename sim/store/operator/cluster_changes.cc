@@ -62,9 +62,15 @@ bool PassesDryRun(OperatorDesk& desk, const ClusterChange& change) {
   return outcome.code == 0;
 }
 
-// Runs both commands, the second one after a random delay, and blocks until both have ended.
-void RunTogether(OperatorDesk& desk, const OperatorDesk::Invocation& first,
+// Runs both commands, the second one after a random delay, and blocks until both have ended. The
+// first one is often suspended while it plans, so that it continues with an outdated view.
+void RunTogether(OperatorDesk& desk, OperatorDesk::Invocation first,
                  const OperatorDesk::Invocation& second) {
+  if (RandomStream random = desk.Draw("operator's suspension"); random.Below(3) != 0) {
+    std::vector<std::string> dry_run = first.arguments;
+    dry_run.emplace_back("--dry-run");
+    first.suspend_after = random.Between({}, desk.Run({dry_run}).took * 5 / 4);
+  }
   const Duration delay = DrawKillTime(desk);
   bool has_ended = false;
   const std::unique_ptr<Thread> rival = desk.system().StartThread([&] {

@@ -89,6 +89,22 @@ FileTree FilesBelow(const FileTree& files, const std::string& folder) {
   return below;
 }
 
+// Returns the new data directory of `node`, from the files of a `complete` and of an `interrupted`
+// run of `recover`. A node accepts any directory that has an IDENTITY. So if the interrupted run
+// has left such a directory, that one is used, and it must have all files.
+FileTree RecoveredFolder(NodeCluster& cluster, NodeId node, const FileTree& complete,
+                         const FileTree& interrupted) {
+  const std::string folder = "new/node-" + ToString(node) + "/";
+  if (!interrupted.contains(folder + "IDENTITY")) return FilesBelow(complete, folder);
+  for (const auto& [path, contents] : FilesBelow(complete, folder)) {
+    const bool is_temporary = path.ends_with("-new");
+    if (is_temporary || interrupted.contains(folder + path)) continue;
+    cluster.judge().Fail(kCopiesAreCompleteName, "a killed `recover` has left " + folder +
+                                                     " with an IDENTITY, but without " + path);
+  }
+  return FilesBelow(interrupted, folder);
+}
+
 }  // namespace
 
 void InspectFolder(OperatorDesk& desk, NodeId node) {
@@ -193,15 +209,17 @@ void RecoverNewCluster(OperatorDesk& desk) {
     file.nodes.push_back({node, cluster.HostOf(node), ""});
     ids.push_back(ToString(node));
   }
-  const OperatorDesk::Outcome outcome =
-      desk.Run(WithFolders(cluster,
-                           {"recover", "--nodes", absl::StrJoin(ids, ","), "--cluster",
-                            file.cluster, "--to", WorkPath("new"), "--yes"},
-                           sources));
+  const OperatorDesk::Invocation recover =
+      WithFolders(cluster,
+                  {"recover", "--nodes", absl::StrJoin(ids, ","), "--cluster", file.cluster, "--to",
+                   WorkPath("new"), "--yes"},
+                  sources);
+  const OperatorDesk::Outcome outcome = desk.Run(recover);
   // The exit code 1 says that some data is incomplete, which the nodes cannot repair. A healthy
   // cluster has none, but one directory alone may lack the newest elements of an object.
   if (outcome.code != 0 && (outcome.code != 1 || has_majority))
     return cluster.judge().Fail(kCommandsSucceedName, "`recover` ends with " + Describe(outcome));
+  const FileTree interrupted = RunAndKill(desk, recover, outcome).files;
 
   for (const NodeId node : cluster.nodes())
     cluster.status().SetSettled(node, std::ranges::count(members, node) > 0);
@@ -209,8 +227,7 @@ void RecoverNewCluster(OperatorDesk& desk) {
     Computer& computer = cluster.computer(node);
     file.self = node;
     computer.RemoveTree(kDataDirectory);
-    computer.WriteTree(kDataDirectory,
-                       FilesBelow(outcome.files, "new/node-" + ToString(node) + "/"));
+    computer.WriteTree(kDataDirectory, RecoveredFolder(cluster, node, outcome.files, interrupted));
     computer.WriteTree(kConfigDirectory, {{kConfigFile, cluster.TextOf(file)}});
     cluster.InstallNode(node);
     StartNode(desk, node);

@@ -12,6 +12,23 @@
 namespace paxosstore::sim {
 namespace {
 
+// Runs `join` or `replace`. Sometimes it then returns the outcome of another run, which is killed
+// and repeated among the files that it has left.
+OperatorDesk::Outcome RunWithInterruption(OperatorDesk& desk, OperatorDesk::Invocation invocation) {
+  const OperatorDesk::Outcome whole = desk.Run(invocation);
+  if (whole.code != 0 || desk.Draw("operator's carelessness").Below(2) == 0) return whole;
+  invocation.files = RunAndKill(desk, invocation, whole).files;
+  // paxosctl never overwrites a configuration, so the operator deletes one that may be incomplete.
+  invocation.files.erase(kConfigFile);
+  const OperatorDesk::Outcome repeated = desk.Run(invocation);
+  if (repeated.errors.find(kSecretFile) != std::string::npos) {
+    desk.cluster().judge().Fail(
+        kCommandsSucceedName,
+        "after a kill, `cluster " + invocation.arguments[1] + "` ends with " + Describe(repeated));
+  }
+  return repeated;
+}
+
 // Runs `paxosctl cluster join` or `replace` with a new token, and installs the files that it writes
 // on the node's machine. Returns false if the run has failed.
 bool WriteMachineFiles(OperatorDesk& desk, const std::string& verb, NodeId node,
@@ -40,7 +57,8 @@ bool WriteMachineFiles(OperatorDesk& desk, const std::string& verb, NodeId node,
                                           WorkPath(kConfigFile)};
     if (verb == "join" && !cluster.ZoneOf(node).empty())
       arguments.insert(arguments.end(), {"--zone", cluster.ZoneOf(node)});
-    OperatorDesk::Outcome made = desk.Run({arguments, {{"token", token.files["token"]}}});
+    OperatorDesk::Outcome made =
+        RunWithInterruption(desk, {arguments, {{"token", token.files["token"]}}});
     if (made.code == 0) {
       cluster.computer(node).WriteTree(kConfigDirectory,
                                        {{kConfigFile, made.files[kConfigFile] + model.settings},

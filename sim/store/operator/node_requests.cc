@@ -75,7 +75,7 @@ std::vector<model::Reply> Ask(OperatorDesk& desk, const Endpoint& to,
   const std::string& password = desk.cluster().options().server.password;
   const size_t logins = password.empty() ? 0 : 1;
   std::string request, unparsed;
-  if (logins > 0) net::AppendRequest(CommandWords{"AUTH", password}, request);
+  if (logins > 0) net::AppendRequest(CommandWords{"AUTH", "default", password}, request);
   for (const CommandWords& command : commands) net::AppendRequest(command, request);
   net::ReplyParser parser;
   std::vector<model::Reply> replies;

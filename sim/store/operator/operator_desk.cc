@@ -82,10 +82,16 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
     machine->set_command(std::move(command));
     cluster_->Start(machine->id());
   });
+  const Instant start = cluster_->now();
+  if (invocation.suspend_after.has_value() && !WaitUntil(has_ended, *invocation.suspend_after)) {
+    Act([&] { cluster_->Pause(machine->id()); });
+    Sleep(Seconds(1));
+    Act([&] { cluster_->Resume(machine->id()); });
+  }
   if (invocation.kill_after.has_value() && !WaitUntil(has_ended, *invocation.kill_after))
     Act([&] { cluster_->KillProcess(machine->id()); });
   computer_->WaitUntil(has_ended);
-  Outcome outcome{**end, {}};
+  Outcome outcome{**end, {}, cluster_->now() - start};
   Act([&] {
     outcome.files = machine->ReadTree(kWorkDirectory);
     machine->RemoveTree(kWorkDirectory);

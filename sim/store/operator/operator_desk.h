@@ -24,9 +24,13 @@ class OperatorDesk {
     FileTree files = {};
     // If set, the process is killed after this time unless it has ended.
     std::optional<Duration> kill_after = std::nullopt;
+    // If set, the process is suspended for a second after this time, as by Ctrl-Z. The time of
+    // `kill_after` then begins when it resumes.
+    std::optional<Duration> suspend_after = std::nullopt;
   };
   struct Outcome : ProcessEnd {
     FileTree files;  // the contents of kWorkDirectory afterwards
+    Duration took;   // the time from the start of the process to its end
   };
   static constexpr char kWorkDirectory[] = "/work";
 

@@ -46,6 +46,12 @@ Duration DrawKillTime(OperatorDesk& desk) {
   return random.Between({}, most);
 }
 
+OperatorDesk::Outcome RunAndKill(OperatorDesk& desk, OperatorDesk::Invocation invocation,
+                                 const OperatorDesk::Outcome& whole) {
+  invocation.kill_after = desk.Draw("operator's kill").Between({}, whole.took);
+  return desk.Run(invocation);
+}
+
 bool NothingHinders(NodeCluster& cluster, Instant since) {
   return cluster.status().FaultFreeSince(since) && cluster.options().server.clients_max == 0;
 }

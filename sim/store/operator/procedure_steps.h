@@ -32,6 +32,9 @@ std::string DrawMemberAddress(OperatorDesk& desk);
 std::vector<NodeId> AnsweringNodes(NodeCluster& cluster);
 // Returns the time after which a command is killed: up to 640 ms, and often much less.
 Duration DrawKillTime(OperatorDesk& desk);
+// Runs `invocation` again, and kills it at a random moment of the time that the run `whole` took.
+OperatorDesk::Outcome RunAndKill(OperatorDesk& desk, OperatorDesk::Invocation invocation,
+                                 const OperatorDesk::Outcome& whole);
 // Returns true if no fault has been in effect since `since`, and nodes refuse no connections.
 bool NothingHinders(NodeCluster& cluster, Instant since);
 // Returns true if the node's command makes it act as an older version.

@@ -1,5 +1,6 @@
 #include "sim/store/operator/procedures.h"
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
@@ -10,9 +11,11 @@
 #include "sim/store/operator/backups.h"
 #include "sim/store/operator/cluster_changes.h"
 #include "sim/store/operator/data_folders.h"
+#include "sim/store/operator/full_disk.h"
 #include "sim/store/operator/machine_setup.h"
 #include "sim/store/operator/node_control.h"
 #include "sim/store/operator/node_requests.h"
+#include "sim/store/operator/passwords.h"
 #include "sim/store/operator/procedure_steps.h"
 #include "sim/store/operator/restarts.h"
 
@@ -22,9 +25,21 @@ namespace {
 using ChangeKind = ChangeRequest::Kind;
 
 constexpr std::string_view kProcedureNames[] = {
-    "health", "stop-any-node", "rolling-restart", "rolling-upgrade", "change-secret", "add",
-    "remove", "replace",       "move-slots",      "rebalance",       "backup",        "inspect",
-    "export", "metrics",       "recover",         "recover-keys",    "stop-majority"};
+    "health",       "stop-any-node", "rolling-restart", "rolling-upgrade", "change-secret",
+    "add",          "remove",        "replace",         "move-slots",      "rebalance",
+    "backup",       "inspect",       "export",          "metrics",         "recover",
+    "recover-keys", "stop-majority", "full-disk",       "first-password"};
+
+// These procedures would disturb the clients, or need a cluster without faults. So they wait for
+// the end of the run, and then run in this order.
+struct FinalProcedure {
+  std::string_view name;
+  void (*run)(OperatorDesk&);
+};
+constexpr FinalProcedure kFinalProcedures[] = {{"full-disk", FillAndFreeDisk},
+                                               {"first-password", IntroducePassword},
+                                               {"recover-keys", RecoverLostKeys},
+                                               {"recover", RecoverNewCluster}};
 
 // Only the newest backups are restored, since each restore takes virtual time.
 constexpr size_t kBackupsKept = 2;
@@ -127,7 +142,7 @@ struct Procedures::FinalWork {
   std::vector<TakenBackup> backups;
   uint32_t unfinished = 0;  // the number of procedures in progress that are not exclusive
   bool has_begun = false;   // whether any procedure was requested
-  bool recover = false, recover_keys = false;
+  std::set<std::string, std::less<>> requested;  // the names of the requested kFinalProcedures
 };
 
 std::span<const std::string_view> ProcedureNames() { return kProcedureNames; }
@@ -160,10 +175,8 @@ void Procedures::Begin(const Fault& fault) {
 
 void Procedures::BeginNamed(const Fault& fault) {
   const std::string& name = fault.detail;
-  if (name == "recover") {
-    final_->recover = true;
-  } else if (name == "recover-keys") {
-    final_->recover_keys = true;
+  if (std::ranges::count(kFinalProcedures, name, &FinalProcedure::name) > 0) {
+    final_->requested.insert(name);
   } else if (name == "backup" || name == "metrics") {
     ++final_->unfinished;
     desk_->Begin(name, /*exclusive=*/false, [&desk = *desk_, work = final_, name] {
@@ -196,10 +209,10 @@ void Procedures::RunFinal() {
     }
     for (const TakenBackup& backup : work->backups)
       RunCounted(desk, "restore", [&] { RestoreBackup(desk, backup); });
-    if (work->recover_keys && InsistOnHealth(desk))
-      RunCounted(desk, "recover-keys", [&] { RecoverLostKeys(desk); });
-    if (work->recover && InsistOnHealth(desk))
-      RunCounted(desk, "recover", [&] { RecoverNewCluster(desk); });
+    for (const FinalProcedure& procedure : kFinalProcedures) {
+      if (work->requested.contains(procedure.name) && InsistOnHealth(desk))
+        RunCounted(desk, procedure.name, [&] { procedure.run(desk); });
+    }
   });
 }
 

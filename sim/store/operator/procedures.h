@@ -27,9 +27,9 @@ class Procedures {
   // is skipped. An unknown name of a procedure fails the run. Changes with Fault::lasts run in
   // pairs, both at once, and are killed after that time.
   void Begin(const Fault& fault);
-  // Begins what would disturb the clients' history: restoring the backups, and the requested
-  // recoveries. Call it once, after
-  // OperatorDesk::OnHealed and after the clients have ended.
+  // Begins what would disturb the clients' history: restoring the backups, and requested
+  // procedures such as `recover`. Call it once, after OperatorDesk::OnHealed and after the clients
+  // have ended.
   void RunFinal();
 
  private:

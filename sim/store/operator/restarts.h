@@ -24,7 +24,7 @@ void RestartNode(OperatorDesk& desk, NodeId node);
 void RestartAll(OperatorDesk& desk);
 // Replaces the old version on all nodes that play one. First rolls `node` back to that version.
 void UpgradeAll(OperatorDesk& desk, NodeId node);
-// Changes the cluster's secret in two rounds, at most once in a run.
+// Changes the cluster's secret, or gives it its first one, in two rounds and at most once in a run.
 void ChangeSecret(OperatorDesk& desk);
 
 }  // namespace paxosstore::sim

@@ -111,6 +111,9 @@ struct NodeClaims {
   Generations generations;
   // False if the replica has started after a data loss and has not yet notified all others of it.
   bool has_rejoined = true;
+  // True if, since its store was opened, the replica has learnt an entry while its disk counted as
+  // empty.
+  bool has_learnt_while_empty = false;
   // The nodes that have sent this replica the last page of their list of objects, since its store
   // was opened or its configuration last changed.
   NodeMask listed_by;

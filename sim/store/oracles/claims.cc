@@ -17,6 +17,7 @@ void Claims::OnOpened(NodeId node, const Generations& generations) {
   claims.counts_by = {};  // OnMembers follows if the members have changed.
   claims.generations = generations;
   claims.has_rejoined = generations.announced;
+  claims.has_learnt_while_empty = false;
   claims.listed_by.reset();
   repair_.OnOpened(node, generations);
   for (ObjectClaims& object : book_.objects()) {
@@ -52,6 +53,7 @@ void Claims::CheckStored(NodeId node, const char* what,
 
 void Claims::OnChosen(NodeId node, std::string_view name, EntryId entry, const Value& value) {
   ObjectClaims& object = book_.Of(name);
+  book_.Of(node).has_learnt_while_empty |= book_.Of(node).generations.blank != 0;
   if (entry <= object.learnt) return;
   object.learnt = object.learnt_in[book_.Of(node).counts_by] = entry;
   object.has_elements = value.elements != Value::Elements::kNone;
@@ -104,6 +106,11 @@ void Claims::OnGenerations(NodeId node, const Generations& now) {
 
 // The oracle "promises monotone" reports a replica that considers itself new although it has voted.
 void Claims::OnNewReplica(NodeId node) {
+  if (book_.Of(node).has_learnt_while_empty) {
+    book_.Fail(
+        "storage recovers", node,
+        "begins as a new replica, although it has stored objects as having lost their votes");
+  }
   book_.Of(node).has_rejoined = true;
   for (ObjectClaims& object : book_.objects()) object.replicas[node].to_recover.reset();
   reads_.OnNewReplica(node);
@@ -158,6 +165,10 @@ void Claims::OnSend(NodeId from, NodeId to, const Message& message) {
     if (list->finished) book_.Of(to).listed_by.set(IndexOf(from));
   } else if (const auto* rejoin = std::get_if<RejoinReply>(&body)) {
     repair_.OnRejoinReply(from, to, *rejoin);
+    if (rejoin->blank != 0) {
+      CheckStored(from, "the id of its empty disk",
+                  [&](const Generations& stored) { return stored.blank == rejoin->blank; });
+    }
   } else if (const auto* query = std::get_if<ElementsQuery>(&body)) {
     repair_.OnAsksForElements(from, *query);
   }

@@ -159,6 +159,7 @@ std::vector<std::string> Differences(const sim::Scenario& scenario, const Means&
         "not done: the clients' oracles that need a time limit or a period without faults: a slow "
         "machine would fail them");
   }
+  if (!scenario.node.has_secret) lines.push_back("not done: secret: nodes always have one");
   if (scenario.node.host_names) lines.push_back("not done: host_names: nodes have only addresses");
   if (!scenario.node.server.forward) {
     lines.push_back("not done: forward: false: every node has to answer the final reads");

@@ -25,6 +25,7 @@ void DrawNodeOptions(RandomStream& random, Scenario* scenario) {
   if (world.nodes == 3 && random.Below(4) == 0) world.shards = 3;
   node.threads = static_cast<uint32_t>(1 + random.Below(world.shards + 1));
   node.host_names = random.Below(3) == 0;
+  node.has_secret = random.Below(4) != 0;
   if (random.Below(3) == 0) node.socket_buffer_bytes = uint64_t{512} << random.Below(6);
   // A connection carries one buffer in each round trip. The limits on the time of a recovery or a
   // backup assume about a megabyte a second, which is one byte a microsecond.
@@ -101,13 +102,17 @@ void DrawWholeNodes(RandomStream& random, Scenario* scenario) {
   DrawRespUse(random, &scenario->workload);
   MatchClientsAndNodes(random, scenario);
   FaultSpec& spec = scenario->faults;
+  // At the rate of the other families, too few runs would have two operators at once.
+  if (scenario->world.initial_members > 0 && random.Below(3) == 0)
+    spec.competing_changes = {
+        .every = Milliseconds(400), .length_min = Milliseconds(20), .length_max = Seconds(2)};
   if (random.Below(3) == 0) spec.procedures.every = {};
   // Procedures and mistakes take turns, and few fit into a run. So the runs without procedures are
   // those that are sure to have a mistake.
   if (random.Below(2) == 0 && spec.procedures.on()) spec.mistakes.every = {};
   if (random.Below(3) == 0) return KeepPlannedOperations(scenario);
   if (!spec.mistakes.on()) return;
-  if (random.Below(6) == 0) AddMistake(random, kInterruptedFounding, Instant(), scenario);
+  if (random.Below(4) == 0) AddMistake(random, kInterruptedFounding, Instant(), scenario);
   if (spec.procedures.on()) return;
   const std::string_view name = DrawMistakeName(random, scenario->world);
   const Instant at = Instant() + random.Between(Milliseconds(300), Milliseconds(1300));

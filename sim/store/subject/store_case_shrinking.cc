@@ -60,6 +60,7 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure&) con
   if (scenario_.level == Level::kNodes) {
     set([](Scenario& s) { s.node.threads = 1; });
     set([](Scenario& s) { s.node.host_names = false; });
+    set([](Scenario& s) { s.node.has_secret = true; });
     set([](Scenario& s) { s.node.socket_buffer_bytes = NodeOptions().socket_buffer_bytes; });
     set([](Scenario& s) { s.node.server = {}; });
   }

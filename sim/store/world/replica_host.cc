@@ -385,7 +385,7 @@ void ReplicaHost::OnRecovering(std::string_view object, EntryId chosen) {
 void ReplicaHost::OnAnnounced() {
   emptied_ = false;
   claims().OnAnnounced(node_);
-  // An initial member may have to rejoin if it restarts during the bootstrap. A node that was added
+  // An initial member may have to rejoin if disks are lost in the bootstrap. A node that was added
   // is recognised by the number of its disk, unless it has used that disk for an earlier membership
   // and deleted it since (see WasAddedTwiceWithOneDisk).
   const Generations now = generations();
@@ -399,7 +399,13 @@ void ReplicaHost::OnAnnounced() {
     if (context_.placement->ShardOfObject(object.name) != shard_) continue;
     object.nodes[IndexOf(node_)].fenced = false;
     const absl::StatusOr<LogState> state = process_->replica->Load(object.name);
-    if (state.ok() && state->recovering) context_.watch->OnForgotten(node_, object);
+    bool is_forgotten = state.ok() && state->recovering;
+    // If the record has been damaged since, the store's directory still has its mark.
+    if (!state.ok() && native() != nullptr) {
+      const auto summary = entries().SummaryOf(object.name);
+      is_forgotten = summary.has_value() && summary->recovering;
+    }
+    if (is_forgotten) context_.watch->OnForgotten(node_, object);
   }
 }
 

@@ -12,8 +12,9 @@ class TwoRegions : public Cluster {
   // With one part, all slots live on nodes 4 to 6, and the others do not hold the shard.
   explicit TwoRegions(Duration far, uint32_t parts = 2) : Cluster(With(far, parts), 1) {
     operator_.Move(parts - 1, n4);
-    for (int i = 0; i < 600 && operator_.FindUnfinished().has_value(); ++i)
-      RunFor(Milliseconds(100));
+    RunUntil([this] { return !operator_.FindUnfinished().has_value(); }, Seconds(60));
+    moved_at = now();
+    RunFor(Milliseconds(100));
     EXPECT_EQ(operator_.FindUnfinished(), std::nullopt);
     watch().set_tap([this](const Report& report) {
       const auto* sent = std::get_if<SendReport>(&report);
@@ -33,6 +34,7 @@ class TwoRegions : public Cluster {
     return slowest;
   }
 
+  Instant moved_at;      // the time at which the move of the slots ended
   uint64_t crossed = 0;  // messages, but for those that tell of members
 
  private:
@@ -110,7 +112,7 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
 TEST(Regions, SlotsMoveToAnotherContinentWithoutLongDuels) {
   for (const int64_t ms : {150, 200, 250, 300}) {
     const TwoRegions cluster(Milliseconds(ms), /*parts=*/1);
-    EXPECT_LT(cluster.now() - Instant(), Milliseconds(ms) * 2 * 13) << ms << " ms";
+    EXPECT_LT(cluster.moved_at - Instant(), Milliseconds(ms) * 2 * 13) << ms << " ms";
   }
 }
 

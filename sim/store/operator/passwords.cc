@@ -1,0 +1,61 @@
+#include "sim/store/operator/passwords.h"
+
+#include <string>
+#include <vector>
+
+#include "absl/strings/str_replace.h"
+#include "sim/store/clients/oracle_names.h"
+#include "sim/store/operator/key_batch.h"
+#include "sim/store/operator/node_control.h"
+#include "sim/store/operator/procedure_steps.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr char kFirstPassword[] = "the first password";
+
+void AddPasswordToFile(Computer& computer) {
+  const std::string text = computer.ReadTree(kConfigDirectory)[kConfigFile];
+  if (text.empty()) return;
+  const std::string with_user =
+      "resp { users { hash: \"" + PasswordHash(kFirstPassword, computer.id()) + "\" }";
+  computer.WriteTree(kConfigDirectory,
+                     {{kConfigFile, absl::StrReplaceAll(text, {{"resp {", with_user}})}});
+}
+
+// RESET ends the login with which Ask begins.
+absl::Status JudgeAnonymousRead(OperatorDesk& desk, NodeId node) {
+  const std::vector<model::Reply> replies =
+      Ask(desk, desk.cluster().status().AddressOf(node), {{"RESET"}, {"GET", "op:any"}});
+  if (replies.size() < 2) return absl::UnavailableError("no reply");
+  if (!replies[1].text.starts_with("NOAUTH")) {
+    desk.cluster().judge().Fail(resp::kLoginFirstName,
+                                "node " + ToString(node) +
+                                    " was restarted with a password, but answers GET with " +
+                                    ToString(replies[1]));
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+void IntroducePassword(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  if (!cluster.options().server.password.empty()) return;
+  const KeyBatch keys = KeyBatch::Write(desk);
+  const PlannedOperation planned(cluster);
+  cluster.SetPassword(kFirstPassword);
+  for (const NodeId node : cluster.nodes()) {
+    AddPasswordToFile(cluster.computer(node));
+    if (!cluster.computer(node).busy()) continue;
+    StopNode(desk, node);
+    StartNode(desk, node);
+    if (!cluster.status().IsSettledMember(node)) continue;
+    if (!InsistOnHealth(desk)) return;
+    Insist(desk, "log in at node " + ToString(node),
+           [&] { return JudgeAnonymousRead(desk, node); });
+  }
+  keys.Verify(desk, kCommandsDoWhatTheySayName, "after the first password was set");
+}
+
+}  // namespace paxosstore::sim
