@@ -1,11 +1,11 @@
-# paxosstore_commit(NAME): a library that defines `const char kCommit[]` (net/node/version.h): the commit of the
+# paxosstore_commit(NAME TYPE SYMBOL): a STATIC or OBJECT library that defines `const char paxosstore::SYMBOL[]`: the commit of the
 # sources, with a + if they have uncommitted changes. Each build looks it up, and recompiles only if it has changed.
-function(paxosstore_commit name)
+function(paxosstore_commit name type symbol)
   set(out "${CMAKE_BINARY_DIR}/generated/${name}.cc")
   add_custom_target(${name}_lookup BYPRODUCTS "${out}"
-    COMMAND "${CMAKE_COMMAND}" "-DOUT=${out}" -P "${CMAKE_SOURCE_DIR}/cmake/Commit.cmake"
+    COMMAND "${CMAKE_COMMAND}" "-DOUT=${out}" -DSYMBOL=${symbol} -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
     WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}" VERBATIM)
-  add_library(${name} STATIC "${out}")
+  add_library(${name} ${type} "${out}")
   add_dependencies(${name} ${name}_lookup)
 endfunction()
 
@@ -21,7 +21,7 @@ if(NOT commit)
 endif()
 file(CONFIGURE OUTPUT "${OUT}" CONTENT "// Written by cmake/Commit.cmake.
 namespace paxosstore {
-extern const char kCommit[];
-const char kCommit[] = \"@commit@\";
+extern const char @SYMBOL@[];
+const char @SYMBOL@[] = \"@commit@\";
 }  // namespace paxosstore
 " @ONLY)

@@ -38,8 +38,7 @@ endif()
 # With a larger first heap (in KiB), g++ compiles most batches without running its garbage collector. The code is the same.
 add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=262144>)
 
-# No compiler cache: with precompiled headers, each miss took as long again as the compiling (measured with ccache 4.7).
-# -DCMAKE_CXX_COMPILER_LAUNCHER=ccache brings it back.
+# No compiler cache is used here. tools/ci/build adds ccache, with the settings that precompiled headers need.
 find_program(PAXOSSTORE_LLD ld.lld)
 if(PAXOSSTORE_LLD AND NOT PAXOSSTORE_PROFILE STREQUAL "use")  # lld cannot optimise what g++ has compiled
   add_link_options(-fuse-ld=lld)

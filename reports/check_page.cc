@@ -8,6 +8,7 @@
 #include "reports/time_line_svg.h"
 #include "reports/units.h"
 #include "sim/check/columns.h"
+#include "sim/check/drawing.h"
 #include "sim/check/shown_text.h"
 
 namespace paxosstore::reports {
@@ -82,6 +83,7 @@ TemplateData ViolationData(const CheckedKey& key, size_t number) {
   for (size_t i = 0; i < guilty.size(); ++i) {
     bars.push_back({{"who", guilty[i].who},
                     {"what", guilty[i].what},
+                    {"lines", guilty[i].lines},
                     {"start", Grouped(columns.of[i].start + 1)},
                     {"end", guilty[i].span.answered() ? Grouped(columns.of[i].end + 1) : ""}});
   }
@@ -91,6 +93,8 @@ TemplateData ViolationData(const CheckedKey& key, size_t number) {
           {"name", key.name},
           {"explanation", Sentence(Explanation(key.evidence))},
           {"before", key.evidence.before},
+          {"seen", key.evidence.culprit.has_value() ? ToString(*key.evidence.culprit) : ""},
+          {"legal", key.evidence.legal},
           {"svg", guilty.empty() ? "" : TimeLineSvg(guilty, label)},
           {"bars", bars}};
 }
@@ -116,6 +120,7 @@ std::string CheckPage(const CheckReport& report) {
                        {"was_or_were", totals.undecided == 1 ? "was" : "were"},
                        {"file", report.file},
                        {"format", report.format},
+                       {"commit", report.commit},
                        {"operations", Grouped(totals.operations)},
                        {"time", Elapsed(report.took_us)},
                        {"decided_by", DecidedBy(totals)},

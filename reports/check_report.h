@@ -30,6 +30,7 @@ struct CheckReport {
   uint64_t budget = 0;   // steps for each key
   uint64_t took_us = 0;  // for all keys, including the time to find evidence
   std::vector<CheckedKey> keys;
+  std::string commit = "unknown";  // the commit that the checker was built from
 };
 
 struct CheckTotals {

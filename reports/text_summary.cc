@@ -14,6 +14,15 @@ std::string CountList(const sim::Counts& counts) {
   return text;
 }
 
+std::string LatencyLine(const sim::RunResult& result) {
+  if (result.answered == 0) return "";
+  const sim::LatencySummary& latency = result.performance.latency;
+  return absl::StrFormat("  latency   p50 %s, p90 %s, p99 %s, max %s; longest gap %s\n",
+                         sim::LatencyText(latency.p50), sim::LatencyText(latency.p90),
+                         sim::LatencyText(latency.p99), sim::LatencyText(latency.max),
+                         sim::LatencyText(latency.longest_gap));
+}
+
 }  // namespace
 
 std::string Thousands(uint64_t number) {
@@ -24,21 +33,21 @@ std::string Thousands(uint64_t number) {
 }
 
 std::string FailureText(const sim::Failure& failure, uint64_t seed, const std::string& replay) {
-  return absl::StrFormat("FAILED: %s: %s\n  at %s, event %d, seed %d\n  replay: %s\n",
-                         failure.oracle, failure.what, ToString(failure.moment.time),
-                         failure.moment.event, seed, replay);
+  return absl::StrFormat("FAILED: %s: %s\n%s  at %s, event %d, seed %d\n  replay: %s\n",
+                         failure.oracle, failure.what, sim::StackText(failure.stack),
+                         ToString(failure.moment.time), failure.moment.event, seed, replay);
 }
 
 std::string OutcomeText(const sim::RunResult& result, uint64_t seed, const std::string& replay) {
-  std::string text =
-      absl::StrFormat("  trace     %d events, hash %016x\n", result.events, result.trace_hash);
+  std::string text = LatencyLine(result) + absl::StrFormat("  trace     %d events, hash %016x\n",
+                                                           result.events, result.trace_hash);
   if (result.allowed_failure.has_value()) {
     text += absl::StrFormat("  allowed   %s: %s\n", result.allowed_failure->oracle,
                             result.allowed_failure->what);
   }
   if (result.failure.has_value()) return text + FailureText(*result.failure, seed, replay);
   for (const auto& [event, fired] : result.conditions) {
-    if (!fired) text += "  warning   the `when` of this event never fired: " + event + "\n";
+    if (!fired) text += "  warning   this condition never fired: " + event + "\n";
   }
   return text + "passed\n";
 }

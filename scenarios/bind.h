@@ -19,6 +19,10 @@ void BindScenario(const Io& io, sim::Scenario* scenario);
 // Reports an error for each part of `scenario`, which was read from `in`, that can have no effect.
 void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario);
 
+// Reads the Lua program of `scenario` from its file in `folder`, unless the scenario contains it,
+// and reports its errors.
+void LoadLuaProgram(const FieldReader& in, const std::string& folder, sim::Scenario* scenario);
+
 // Binds a StoredFailure message, except for the name of its scenario.
 template <typename Io>
 void BindFailure(const Io& io, FailureFile* failing);
@@ -37,7 +41,12 @@ void BindLevel(const Io& io, sim::Scenario* scenario);
 template <typename Io>
 void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault);
 template <typename Io>
-void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOperation* operation);
+void BindLatencyBound(const Io& io, sim::LatencyBound* bound);
+template <typename Io>
+void BindLua(const Io& io, sim::Scenario* scenario);
+// Also adds the keys of the operation to WorkloadSpec::keys, unless the workload has their object.
+template <typename Io>
+void BindOperation(const Io& io, sim::Scenario& scenario, sim::ScriptedOperation* operation);
 template <typename Io>
 void BindRestriction(const Io& io, sim::Restriction* restriction);
 // Reports an error at `field` unless `name` is the name of one of sim::kStorePurposes.

@@ -91,6 +91,7 @@ constexpr EventRow kRows[] = {
     {"bad_link", sim::faults::kBadLink, ArgumentShape::kLink},
     {"replace_machine", sim::faults::kReplaceMachine, ArgumentShape::kNode},
     {"return_old_machine", sim::faults::kReturnOldMachine, ArgumentShape::kNode},
+    {"cut_clients", sim::faults::kCutClients, ArgumentShape::kCount},
     {"procedure", sim::faults::kProcedure, ArgumentShape::kAction},
     {"mistake", sim::faults::kMistake, ArgumentShape::kAction},
 };
@@ -293,6 +294,35 @@ void BindOperationKind(const Io& io, sim::OperationKind* kind) {
 }
 
 template <typename Io>
+void BindObject(const Io& io, sim::Scenario& scenario, sim::ScriptedOperation* operation) {
+  if (operation->kind == sim::OperationKind::kLua) return;
+  std::vector<std::string> keys;
+  for (const model::Command& command : operation->commands) {
+    for (const std::string_view key : command.Keys()) keys.emplace_back(key);
+  }
+  std::vector<std::string> names = ObjectNames(scenario.workload);
+  std::string name = names[operation->object];
+  if (!io.Has("object") && !keys.empty()) {
+    name = ObjectOfKey(keys[0]);
+    io.Check(!name.empty(), "command", "has an empty key");
+    io.Check(!scenario.swarm, "command", "cannot name its own keys in a swarm; a Lua program can");
+    if (std::ranges::count(names, name) == 0) {
+      scenario.workload.keys.push_back(keys[0]);
+      names.push_back(name);
+    }
+  }
+  io.Text("object", &name);
+  const auto found = std::ranges::find(names, name);
+  io.Check(found != names.end(), "object",
+           name + " is not an object of this workload; leave this field out to use any key");
+  if (found != names.end()) operation->object = static_cast<uint32_t>(found - names.begin());
+  for (const std::string& key : keys) {
+    io.Check(ObjectOfKey(key) == name, "command",
+             "the key " + key + " does not belong to the object " + name);
+  }
+}
+
+template <typename Io>
 void BindOccasion(const Io& io, sim::Occasion* occasion) {
   io.Number("stream", 0, ~uint32_t{0}, &occasion->stream);
   io.Signed("at", &occasion->at);
@@ -338,16 +368,10 @@ void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault) {
 }
 
 template <typename Io>
-void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOperation* operation) {
+void BindOperation(const Io& io, sim::Scenario& scenario, sim::ScriptedOperation* operation) {
   io.Number("client", 1, scenario.workload.clients, &operation->client);
   io.Number("number", 1, ~uint64_t{0} >> 1, &operation->number);
   io.At("at", &operation->at);
-  const std::vector<std::string> names = ObjectNames(scenario.workload);
-  std::string name = names[operation->object];
-  io.Text("object", &name);
-  const auto found = std::find(names.begin(), names.end(), name);
-  io.Check(found != names.end(), "object", name + " is not an object of this workload");
-  if (found != names.end()) operation->object = static_cast<uint32_t>(found - names.begin());
   if (Io::kReads || operation->node != NodeId()) {
     uint32_t node = operation->node.value();
     io.Number("node", 0, scenario.world.nodes, &node);
@@ -355,12 +379,13 @@ void BindOperation(const Io& io, const sim::Scenario& scenario, sim::ScriptedOpe
   }
   BindOperationKind(io, &operation->kind);
   if (sim::HasCommands(operation->kind)) BindCommands(io, &operation->commands);
-  for (const model::Command& command : operation->commands) {
-    for (const std::string_view key : command.Keys()) {
-      io.Check(ObjectOfKey(key) == name, "command",
-               "the key " + std::string(key) + " does not belong to the object " + name);
-    }
-  }
+  BindObject(io, scenario, operation);
+  io.Texts("expect", &operation->expect);
+  io.Check(operation->expect.empty() || operation->kind == sim::OperationKind::kPlain, "expect",
+           "is possible only for a plain operation");
+  const sim::LuaSpec& lua = scenario.workload.lua;
+  io.Check(operation->kind != sim::OperationKind::kLua || !lua.file.empty() || !lua.program.empty(),
+           "kind", "needs a program in `lua`");
 }
 
 template <typename Io>
@@ -380,10 +405,10 @@ void BindRestriction(const Io& io, sim::Restriction* restriction) {
   std::sort(restriction->kept.begin(), restriction->kept.end());
 }
 
-#define PAXOSSTORE_INSTANTIATE(Io)                                                       \
-  template void BindEvent(const Io&, uint32_t, sim::Fault*);                             \
-  template void BindOperation(const Io&, const sim::Scenario&, sim::ScriptedOperation*); \
-  template void CheckPurpose(const Io&, const char*, const std::string&);                \
+#define PAXOSSTORE_INSTANTIATE(Io)                                                 \
+  template void BindEvent(const Io&, uint32_t, sim::Fault*);                       \
+  template void BindOperation(const Io&, sim::Scenario&, sim::ScriptedOperation*); \
+  template void CheckPurpose(const Io&, const char*, const std::string&);          \
   template void BindRestriction(const Io&, sim::Restriction*);
 PAXOSSTORE_INSTANTIATE(FieldReader)
 PAXOSSTORE_INSTANTIATE(FieldWriter)

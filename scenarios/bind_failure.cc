@@ -29,6 +29,11 @@ void BindFailure(const Io& io, FailureFile* failing) {
     failing->until = until;
   }
   io.Texts("continue_past", &failing->continue_past);
+  if (Io::kReads || !failing->commit.empty()) io.Text("commit", &failing->commit);
+  io.Sub("robustness", failing->robustness.runs > 0, [failing](const Io& in) {
+    in.Number("runs", 0, UINT32_MAX, &failing->robustness.runs);
+    in.Number("failed", 0, failing->robustness.runs, &failing->robustness.failed);
+  });
   io.Require("expected");
   io.Sub("expected", true, [failing](const Io& in) {
     in.Require("oracle");
@@ -39,7 +44,10 @@ void BindFailure(const Io& io, FailureFile* failing) {
     BindHash(in, &failing->trace_hash);
   });
   io.Require("scenario");
-  io.Sub("scenario", true, [failing](const Io& in) { BindScenario(in, &failing->scenario); });
+  io.Sub("scenario", true, [failing](const Io& in) {
+    BindScenario(in, &failing->scenario);
+    if constexpr (Io::kReads) LoadLuaProgram(in, "", &failing->scenario);
+  });
 }
 
 template void BindFailure(const FieldReader&, FailureFile*);

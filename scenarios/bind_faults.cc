@@ -45,8 +45,13 @@ void BindFamily(const Io& io, uint32_t nodes, const char* field, sim::FaultRate*
 template <typename Io, typename Bind>
 void BindFamily(const Io& io, uint32_t nodes, const char* field, sim::FaultRate* rate, Bind bind) {
   io.Sub(field, rate->on(), [&](const Io& sub) {
-    sub.Require("rate");
-    sub.Sub("rate", true, [&](const Io& in) { BindRate(in, nodes, rate); });
+    if (Io::kReads && sub.Has("rate")) {
+      sub.Sub("rate", true, [&](const Io& in) { BindRate(in, nodes, rate); });
+      for (const char* name : {"every", "length_min", "length_max", "from", "until", "node"})
+        sub.Check(!sub.Has(name), name, "cannot be combined with the older form `rate { ... }`");
+    } else {
+      BindRate(sub, nodes, rate);
+    }
     bind(sub);
   });
 }

@@ -190,6 +190,8 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   BindChance(io, "duplicate", &workload->links.duplicate);
   io.Time("delay_max", &workload->links.delay_max);
   BindRespUse(io, &workload->resp);
+  io.Texts("keys", &workload->keys);
+  io.Check(std::ranges::count(workload->keys, std::string()) == 0, "keys", "has an empty name");
 }
 
 // `words` has the names of the values of the enum, in their order.
@@ -355,11 +357,12 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
     sub.Number("damage_probe_one_in", 0, 1'000'000, &scenario->probe.damage_one_in);
     sub.Number("read_one_batch_in", 0, 1'000'000, &world.read_one_batch_in);
     sub.Flag("full_pace", &scenario->world.full_pace);
-    sub.Time("answered_within", &scenario->latency.within);
-    BindChance(sub, "answered_share", &scenario->latency.share);
+    sub.Each("latency", &scenario->latency_bounds, BindLatencyBound<Io>);
     sub.Flag("may_acknowledge_nothing", &scenario->may_acknowledge_nothing);
     sub.Time("silence_max", &scenario->world.silence_max);
   });
+  io.Sub("lua", !scenario->workload.lua.program.empty(),
+         [&](const Io& sub) { BindLua(sub, scenario); });
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);
   CheckDamage(io, *scenario);

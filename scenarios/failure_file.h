@@ -10,6 +10,7 @@
 
 #include "absl/status/statusor.h"
 #include "sim/kernel/judge.h"
+#include "sim/run/subject.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
@@ -26,6 +27,8 @@ struct FailureFile {
   std::string bug;  // the name of the planted (deliberate) bug to activate; empty: none
   sim::Failure failure;
   uint64_t trace_hash = 0;
+  std::string commit = {};  // the commit of the program that stored the failure; may be empty
+  sim::Robustness robustness = {};
 };
 
 // Returns the text of the file: `remarks` as comment lines, then the part that ParseFailure reads.

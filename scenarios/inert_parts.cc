@@ -37,11 +37,20 @@ void RejectUnsentCommands(const FieldReader& in, const sim::WorkloadSpec& worklo
   }
 }
 
+void RejectUnusedLua(const FieldReader& in, const sim::WorkloadSpec& workload) {
+  const auto steps =
+      std::ranges::count(workload.script, sim::OperationKind::kLua, &sim::ScriptedOperation::kind);
+  in.Check(!in.Has("lua") || workload.script.empty() || steps > 0, "lua",
+           "would never run, because the clients do only the listed operations");
+  in.Check(!in.Has("lua") || workload.think.ns > 0, "lua",
+           "needs a `think` time above 0, because a step may take no time");
+}
+
 void RejectUnknownOracles(const FieldReader& in, const std::vector<std::string>& may_fail) {
   for (const std::string& name : may_fail) {
-    in.Check(std::ranges::count(sim::kOracleNames, name) > 0, "may_fail",
-             "\"" + name +
-                 "\" is not an oracle; the oracles are: " + absl::StrJoin(sim::kOracleNames, ", "));
+    in.Check(std::ranges::count(sim::OracleNames(), name) > 0, "may_fail",
+             "\"" + name + "\" is not an oracle; the oracles are: " +
+                 absl::StrJoin(sim::OracleNames(), ", "));
   }
 }
 
@@ -49,6 +58,7 @@ void RejectUnknownOracles(const FieldReader& in, const std::vector<std::string>&
 
 void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario) {
   RejectLateEvents(in, scenario);
+  RejectUnusedLua(in, scenario.workload);
   RejectUnknownOracles(in, scenario.may_fail);
   if (scenario.swarm) return;  // Each seed draws the types of the keys.
   in.Sub("workload", true,

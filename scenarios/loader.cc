@@ -19,7 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr char kEnding[] = ".textproto";
-constexpr char kRegressionsFolder[] = "regressions";
+constexpr char kRegressionsFolder[] = "regressions", kExamplesFolder[] = "examples";
 
 // Returns the scenario files that lie directly in `folder`.
 std::vector<std::string> FilesIn(const fs::path& folder, std::error_code& error) {
@@ -50,6 +50,7 @@ absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::st
   scenario.name = fs::path(file).stem().string();
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& in) {
     BindScenario(in, &scenario);
+    LoadLuaProgram(in, fs::path(file).parent_path().string(), &scenario);
     RejectInertParts(in, scenario);
   }));
   return scenario;
@@ -73,7 +74,8 @@ absl::StatusOr<std::vector<std::string>> ListScenarios(const std::string& folder
   std::vector<std::string> paths = FilesIn(folder, error);
   if (error) return absl::NotFoundError(folder + ": " + error.message());
   for (const fs::path& subfolder : SubfoldersOf(folder)) {
-    if (subfolder.filename() == kRegressionsFolder) continue;
+    if (subfolder.filename() == kRegressionsFolder || subfolder.filename() == kExamplesFolder)
+      continue;
     for (std::string& path : FilesIn(subfolder, error)) paths.push_back(std::move(path));
     if (error) return absl::NotFoundError(subfolder.string() + ": " + error.message());
   }

@@ -22,7 +22,7 @@ absl::StatusOr<std::string> ReadText(const std::string& path);
 absl::StatusOr<sim::Scenario> LoadScenario(const std::string& path);
 
 // Returns the scenario files (*.textproto) of a folder and of its direct subfolders, in the order
-// of their file names. A subfolder named "regressions" is left out.
+// of their file names. The subfolders "regressions" and "examples" are left out.
 absl::StatusOr<std::vector<std::string>> ListScenarios(const std::string& folder);
 
 // Resolves `name`, which is a path to a file or folder, or the bare name of a scenario in one of

@@ -1,10 +1,15 @@
+# Debian's GCC comes with libbacktrace. Without it, stacks have no source lines.
+find_library(PAXOSSTORE_BACKTRACE backtrace HINTS ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES})
+if(PAXOSSTORE_BACKTRACE)
+  set(backtrace ${PAXOSSTORE_BACKTRACE})
+endif()
 paxosstore_library(sim_base PLANTED
-  SOURCES kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_clock.cc disk/ext4_journal.cc disk/sim_disk.cc disk/sim_disk_damage.cc
+  SOURCES kernel/breakpoints.cc kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_clock.cc disk/ext4_journal.cc disk/sim_disk.cc disk/sim_disk_damage.cc
     disk/sim_disk_directory.cc disk/sim_disk_file.cc disk/sim_disk_pages.cc disk/sim_disk_remains.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
-    kernel/sim_executor.cc kernel/sim_random.cc network/address_table.cc
+    kernel/sim_executor.cc kernel/sim_random.cc kernel/stack.cc network/address_table.cc run/latency_bound.cc run/performance.cc
   PLANTED_SOURCES disk/sim_disk_crash.cc network/sim_network.cc
   LINK core_runtime absl::btree absl::flat_hash_map absl::function_ref absl::inlined_vector absl::status absl::statusor
-    paxosstore::isal)
+    absl::strings absl::symbolize ${backtrace} paxosstore::isal)
 add_subdirectory(machines)
 add_subdirectory(streams)
 add_subdirectory(faults)

@@ -1,5 +1,5 @@
 paxosstore_library(core_base PLANTED
-  SOURCES check.cc codec.cc crc32c.cc fiber.cc slots.cc
+  SOURCES check.cc codec.cc crc32c.cc decision.cc fiber.cc slots.cc
   PLANTED_SOURCES planted_bug.cc
   LINK absl::status absl::statusor absl::strings Boost::context paxosstore::isal)
 # Users of the simulator library link the other files without this one.

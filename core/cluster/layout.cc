@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxos/group.h"
 
@@ -263,7 +264,11 @@ std::vector<Layout::Difference> Layout::DifferencesOf(const std::vector<SlotGrou
 std::optional<MemberChange> Layout::NextChange(const Configuration& now) const {
   std::map<Step, SlotSet> steps;
   for (const Difference& difference : DifferencesOf(now.AllGroups())) {
-    SlotSet& slots = steps[NextStep(*this, difference)];
+    const Step next = NextStep(*this, difference);
+    DECISION(kWholeNode, "plans to {} node {} next for slots {}, which are on {} and belong on {}",
+             next.adds ? "add" : "remove", next.node, difference.slots, difference.now,
+             difference.wanted);
+    SlotSet& slots = steps[next];
     slots = slots | difference.slots;
   }
   if (steps.empty()) return std::nullopt;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/functional/function_ref.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxos/group.h"
 
@@ -48,6 +49,10 @@ void AddOrRemove(const MemberChange& change, ConfigurationId next, SlotGroup& gr
   if (std::erase(group.nodes, node) == 0)
     group.nodes.insert(std::ranges::upper_bound(group.nodes, node), node);
   if (change.kind == Kind::kAdd || !PLANTED_BUG(kReleaseNeedsNoTakeover)) group.since = next;
+  DECISION(kWholeNode,
+           "plans slots {} on nodes {} in configuration {}, with handover {} and a state transfer "
+           "since {}",
+           SlotSet(group.slots), group.nodes, next, group.handover, group.since);
 }
 
 // Cuts the slots that the change concerns out of their groups, and calls `alter` for each range
@@ -107,6 +112,7 @@ bool EndHandovers(const MemberChange& change, Configuration& next) {
     if (is_in_the_way(group)) group = {group.slots, group.nodes, next.id};
   });
   JoinEqualGroups(next);
+  DECISION(kWholeNode, "plans to end the handovers first, with {}", next);
   return true;
 }
 

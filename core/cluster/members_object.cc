@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/object_state.h"
 
@@ -31,6 +32,7 @@ Request ReplaceConfiguration(const std::string& object, const Configuration& now
   Request request;
   request.object = object;
   request.commands.push_back(std::get<model::Command>(model::ParseCommand(std::move(set))));
+  DECISION(object, "asks to replace configuration {} with {} by {}", now.id, next.id, request);
   return request;
 }
 

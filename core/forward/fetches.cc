@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/reply_codec.h"
@@ -33,9 +34,16 @@ void Fetches::Receive(NodeId from, uint64_t number, const ForwardReply& reply, b
 }
 
 void Fetches::Take(uint64_t number, Fetch& fetch, const ForwardReply::Piece& piece) {
-  if (piece.total == 0) return End(number, std::nullopt);
+  if (piece.total == 0) {
+    DECISION(kWholeNode, "gives up fetching answer {}: node {} no longer has it", fetch.answer,
+             fetch.from);
+    return End(number, std::nullopt);
+  }
   const bool is_next = piece.offset == fetch.got.size() || PLANTED_BUG(kPieceTakenTwice);
   if (piece.bytes.empty() || !is_next) return;
+  DECISION(kWholeNode,
+           "appends {} bytes from offset {} of answer {} to the {} bytes that it has of answer {}",
+           piece.bytes.size(), piece.offset, piece.answer, fetch.got.size(), fetch.answer);
   StopAsking(fetch);
   fetch.got += piece.bytes;
   if (fetch.got.size() < fetch.total) return AskSome();
@@ -56,7 +64,11 @@ void Fetches::AskSome() {
 
 void Fetches::Ask(uint64_t number) {
   Fetch& fetch = fetches_.at(number);
-  if (fetch.tries++ == kTriesMax) return End(number, std::nullopt);
+  if (fetch.tries++ == kTriesMax) {
+    DECISION(kWholeNode, "gives up fetching answer {}: node {} is silent", fetch.answer,
+             fetch.from);
+    return End(number, std::nullopt);
+  }
   Send(number, fetch, fetch.got.size());
   fetch.timer = executor_->After(piece_timeout_ + TimeToCarry(asked_[fetch.from]),
                                  [this, number] { Ask(number); });

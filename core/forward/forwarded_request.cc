@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/forward/fetches.h"
 #include "core/replica/requests/change_watch.h"
@@ -49,6 +50,9 @@ bool ForwardedRequest::IsProbed() const {
 Duration ForwardedRequest::Await(FailureDetector& detector, Network& network, Instant now,
                                  Duration usual, Duration timeout) {
   if (now >= timeout_at) timeout_at = now + Timeout(usual, timeout);
+  DECISION(query.request.object,
+           "gives node {} another {} to answer attempt {} (usual: {}, probed: {})", asked,
+           timeout_at - now, attempts, usual, IsProbed());
   if (!IsProbed()) return timeout_at - now;
   SendProbe(detector, network, asked, query.request.object, usual, now);
   return std::min(timeout_at - now, detector.Timeout(asked));
@@ -66,7 +70,13 @@ bool ForwardedRequest::MayBeAtWork(const Network& network, Instant now, Duration
   const bool waits_for_queue = (writes && request.id.first) ||
                                (BytesOf(request) > kLargeBytes && now - asked_at < share + needs) ||
                                PLANTED_BUG(kPassedOnBehindFullQueue);
-  if (waits_for_queue && network.Underway(asked) > 0) return true;
+  if (waits_for_queue && network.Underway(asked) > 0) {
+    DECISION(
+        request.object,
+        "keeps waiting for node {} after {}: {} bytes are queued for it, and the request has {}",
+        asked, now - asked_at, network.Underway(asked), BytesOf(request));
+    return true;
+  }
   if (!writes || !network.Connected(asked)) return false;
   if (request.id.first) {
     // No other replica can be asked. A blocking request keeps waiting rather than risk losing an

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/forward/stop_notices.h"
 #include "core/runtime/backoff.h"
@@ -46,6 +47,8 @@ ObjectListing::Context ListingOf(const Forwarder::Context& context, Duration tim
   const auto ask = [context](NodeId to, const ListQuery& query) {
     const auto message = std::make_shared<Message>(query);
     if (!PLANTED_BUG(kListedAmongFounders)) message->configuration = context.route->members.id;
+    DECISION(kWholeNode, "asks node {} for its objects in configuration {}", to,
+             message->configuration);
     if (to != context.route->self) context.network->Send(to, message);
   };
   return {context.clock, context.executor, GroupsOf(context.route->members),
@@ -89,6 +92,9 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
     if (const auto* reply = std::get_if<ListReply>(&message.body)) listing_.Receive(from, *reply);
   });
   context_.network->SetBreakHandler([this](NodeId node) {
+    DECISION_IF(!forwarded_.empty(), kWholeNode,
+                "sees its connection to node {} break, with {} forwarded requests open", node,
+                forwarded_.size());
     tickets_.OnBreak(node);
     GiveUpAttempts([node](const ForwardedRequest& forwarded) { return forwarded.asked == node; });
     fetches_.OnBreak(node);
@@ -108,6 +114,7 @@ void Forwarder::Submit(Request request, ResultFn done) {
 
 void Forwarder::OnNewMembers() {
   const Configuration& members = context_.route->members;
+  DECISION(kWholeNode, "forwards by {} from now on", members);
   listing_.Regroup(GroupsOf(members), NodeId());
   // A replica that has left still answers open requests, but sees no further changes, so its
   // watches are moved to another replica.
@@ -242,6 +249,10 @@ void Forwarder::Ask(uint64_t number) {
   if (PLANTED_BUG(kPassedOnUnderNewName) && attempt > 0) {
     query.request.id.client = ClientId(context_.random->Next(Draw::kClient));
   }
+  DECISION(query.request.object,
+           "forwards {} to node {} as number {}, attempt {} (order {} of configuration {})",
+           query.request, forwarded.asked, number, forwarded.attempts, forwarded.order,
+           forwarded.among);
   context_.network->Send(forwarded.asked, std::make_shared<const Message>(std::move(query)));
   const Duration wait =
       forwarded.Await(detector_, *context_.network, forwarded.asked_at,
@@ -286,6 +297,9 @@ void Forwarder::GiveUpAttempts(absl::FunctionRef<bool(const ForwardedRequest&)> 
 
 void Forwarder::GiveUpAttempt(uint64_t number) {
   const ForwardedRequest& forwarded = forwarded_.at(number);
+  DECISION(forwarded.query.request.object,
+           "gives up attempt {} of number {} at node {} (may have taken effect: {})",
+           forwarded.attempts, number, forwarded.asked, forwarded.MayHaveActed());
   const Result silence = Unknown("no replica of the object has answered");
   // A first attempt that arrives very late would take effect again if the object has forgotten that
   // another replica executed the same request id. Only a version from before the request could
@@ -336,6 +350,8 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       detector_.OnServed(from, forwarded.service(), context_.clock->Now());
   }
   const Result& result = reply.result;
+  DECISION(forwarded.query.request.object, "takes from node {} for attempt {} of number {}: {}",
+           from, attempt + 1, number, result);
   // The request ends below unless this reply is a failure, so the flag can be set in any case.
   forwarded.had_setback = true;
   switch (result.outcome) {
@@ -378,6 +394,8 @@ void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const auto place = std::ranges::find(forwarded.order, replica);
   if (place == forwarded.order.end() || forwarded.writes || PLANTED_BUG(kLongReadTimesOut)) return;
+  DECISION(forwarded.query.request.object, "keeps waiting for number {}: node {} is working on it",
+           number, replica);
   if (!forwarded.had_setback) forwarded.begun = context_.clock->Now();
   detector_.OnServed(replica, forwarded.service(), context_.clock->Now());
   forwarded.position = static_cast<size_t>(place - forwarded.order.begin());
@@ -402,6 +420,8 @@ void Forwarder::OnPiece(NodeId from, uint64_t number, const ForwardReply& reply)
 // Asks no further replica. The outcome is unknown unless an earlier attempt is answered soon.
 void Forwarder::AwaitLateAnswer(uint64_t number, const std::string& reason) {
   ForwardedRequest& forwarded = forwarded_.at(number);
+  DECISION(forwarded.query.request.object,
+           "asks no further replica for number {}, and waits for a late answer", number);
   context_.executor->Cancel(forwarded.timer);
   forwarded.asked = NodeId();
   forwarded.timer =
@@ -417,6 +437,8 @@ void Forwarder::End(uint64_t number, Result result) {
   context_.executor->Cancel(forwarded.timer);
   fetches_.Cancel(number);
   const Request& request = forwarded.query.request;
+  DECISION(request.object, "ends the forwarded {} after {} attempts, {} of them unanswered: {}",
+           request, forwarded.attempts, forwarded.in_doubt.count(), result);
   if (result.outcome == Outcome::kOk) names_.Learn(request.object, result);
   // The client id is reused only if no attempt can still be in flight. Such an attempt would be
   // mistaken for a predecessor of the next request with this client id.

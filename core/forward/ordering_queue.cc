@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -12,8 +13,12 @@ void OrderingQueue::Add(Request request, ResultFn done) {
   const Name name{request.connection, request.object};
   const auto [line, is_new] = lines_.try_emplace(name);
   if (is_new || PLANTED_BUG(kPassedOnOutOfOrder)) {
+    DECISION(request.object, "starts {} of connection {} (an earlier one is open: {})", request,
+             request.connection, !is_new);
     return Begin(name, std::move(request), std::move(done));
   }
+  DECISION(request.object, "holds {} behind an earlier request of connection {}", request,
+           request.connection);
   line->second.push_back({std::move(request), std::move(done), clock_->Now()});
 }
 
@@ -40,6 +45,8 @@ void OrderingQueue::Next(const Name& name, bool has_failed) {
     line->second.pop_front();
     if (!has_failed || clock_->Now() - since < timeout_)
       return Begin(name, std::move(request), std::move(done));
+    DECISION(request.object, "refuses {} after {} behind earlier requests", request,
+             clock_->Now() - since);
     std::move(done)({Outcome::kRefused, {}, EntryId(), "timed out behind earlier commands"});
   }
   lines_.erase(line);

@@ -4,6 +4,7 @@
 #include <memory>
 #include <variant>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -29,6 +30,8 @@ ForwardQuery ProbeAt(Instant now, const std::string& object) {
 void SendProbe(FailureDetector& detector, Network& network, NodeId node, const std::string& object,
                Duration usual, Instant now) {
   if (std::min(usual, detector.Timeout(node)) >= kFar || !detector.NeedsProbe(node, now)) return;
+  DECISION(object, "probes node {}, which has {} to send any message", node,
+           detector.Timeout(node));
   const ForwardQuery probe = ProbeAt(now, object);
   detector.ExpectAnswer(node, now);
   detector.OnQuery(node, probe.fetch->answer, now);
@@ -44,7 +47,11 @@ void ReportMessage(FailureDetector& detector, NodeId from, const Message& messag
 
 bool HasMissedProbe(const FailureDetector& detector, NodeId node, Instant now) {
   const std::optional<Instant> deadline = detector.Deadline(node);
-  return deadline.has_value() && now >= *deadline;
+  const bool missed = deadline.has_value() && now >= *deadline;
+  DECISION_IF(missed, kWholeNode,
+              "takes node {} for silent: a message was due at {}, and the last one came at {}",
+              node, deadline, detector.LastMessage(node));
+  return missed;
 }
 
 }  // namespace paxosstore

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -13,7 +14,11 @@ constexpr uint64_t kSerialsUnderWayMax = uint64_t{1} << 32;
 }  // namespace
 
 bool ReplayGuard::IsOfThisSession(const Ticket& ticket) const {
-  return ticket.session != 0 && (ticket.session == session_ || PLANTED_BUG(kReplayedAfterRestart));
+  const bool is_own =
+      ticket.session != 0 && (ticket.session == session_ || PLANTED_BUG(kReplayedAfterRestart));
+  DECISION(kWholeNode, "{} a ticket of session {} in session {}", is_own ? "accepts" : "rejects",
+           ticket.session, session_);
+  return is_own;
 }
 
 ReplayGuard::Ticket ReplayGuard::Issue(NodeId sender) {
@@ -23,6 +28,9 @@ ReplayGuard::Ticket ReplayGuard::Issue(NodeId sender) {
 
 bool ReplayGuard::Admit(NodeId sender, uint64_t serial) {
   auto& [highest, gaps] = seen_[sender];
+  DECISION_IF(serial <= highest, kWholeNode,
+              "checks serial {} of node {} for a replay: it has seen up to {}, with {} gaps",
+              serial, sender, highest, gaps.size());
   if (serial > highest) {
     if (serial - 1 > highest) gaps[serial - 1] = highest + 1;
     highest = serial;

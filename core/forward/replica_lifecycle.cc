@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -46,6 +47,10 @@ ShardContext ReplicaLifecycle::Complete(ShardContext context) {
   const Member* const own = route_.members.Find(route_.self);
   context.waits_to_be_added =
       own == nullptr || (own->blank != 0 && !PLANTED_BUG(kReturnsAsFounder));
+  DECISION(kWholeNode,
+           "opens its replica of shard {} in configuration {} (may bootstrap: {}, waits to be "
+           "added: {})",
+           route_.shard, route_.members.id, context.may_bootstrap, context.waits_to_be_added);
   context.on_members = [this,
                         also = std::move(context.on_members)](const Configuration& now) mutable {
     if (also != nullptr) also(now);
@@ -106,6 +111,8 @@ bool ReplicaLifecycle::Receive(NodeId from, const MembersNotice& notice) {
 
 void ReplicaLifecycle::Learn(const Configuration& members) {
   if (members.id <= route_.members.id) return;
+  DECISION(kWholeNode, "routes shard {} by {} (has an open replica: {})", route_.shard, members,
+           is_open_);
   route_.members = members;
   taken_over_.clear();
   directory_.Remember(members);
@@ -142,6 +149,9 @@ void ReplicaLifecycle::Poll() {
   if (may_delete_ && !could_before) PollAfter(kFirstPause);
   if (may_delete_ && could_before) {
     SOMETIMES(kReplicaDeleted);
+    DECISION(kWholeNode,
+             "deletes its replica of shard {}: nodes {} have finished the state transfer of {}",
+             route_.shard, taken_over_, route_.members);
     shard_ = nullptr;
     is_open_ = false;
     hooks_.close();

@@ -3,6 +3,7 @@
 #include <memory>
 #include <variant>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/replica/requests/requests.h"
 
@@ -73,20 +74,27 @@ bool Router::ReplicaHasEarlier(const Request& request) const {
 }
 
 void Router::Submit(Request request, ResultFn done) {
+  DECISION_IF(forwarder_.has_value() || !ServesHere(request.object), request.object,
+              "{} {} (serves the object: {}, earlier requests at its replica: {}, forwarded: {})",
+              StaysHere(request) ? "keeps" : "will forward", request, ServesHere(request.object),
+              ReplicaHasEarlier(request),
+              forwarder_.has_value() && forwarder_->HasEarlier(request));
   if (!StaysHere(request)) return Forward(std::move(request), std::move(done));
   if (!MayWait(request)) return lifecycle_.shard()->Submit(std::move(request), std::move(done));
   waiters_.insert(request.waiter);
-  lifecycle_.shard()->Submit(request,
-                             [this, request, done = std::move(done)](Result result) mutable {
-                               const bool is_wanted = !waiters_.extract(request.waiter).empty();
-                               const bool moves = result.outcome == Outcome::kRefused &&
-                                                  (stop_.begun() || !ServesHere(request.object)) &&
-                                                  !PLANTED_BUG(kWaitersLeftBehind);
-                               if (!is_wanted || !moves) return std::move(done)(std::move(result));
-                               if (result.resume_with != nullptr)
-                                 request.commands[0] = *result.resume_with;
-                               Forward(std::move(request), std::move(done));
-                             });
+  lifecycle_.shard()->Submit(
+      request, [this, request, done = std::move(done)](Result result) mutable {
+        const bool is_wanted = !waiters_.extract(request.waiter).empty();
+        const bool moves = result.outcome == Outcome::kRefused &&
+                           (stop_.begun() || !ServesHere(request.object)) &&
+                           !PLANTED_BUG(kWaitersLeftBehind);
+        DECISION_IF(result.outcome == Outcome::kRefused, request.object,
+                    "{} the refused waiter {} (serves the object: {})",
+                    is_wanted && moves ? "forwards" : "ends", request, ServesHere(request.object));
+        if (!is_wanted || !moves) return std::move(done)(std::move(result));
+        if (result.resume_with != nullptr) request.commands[0] = *result.resume_with;
+        Forward(std::move(request), std::move(done));
+      });
 }
 
 // Forwards a request in order. It must not overtake earlier requests at the local replica. It must
@@ -95,6 +103,8 @@ void Router::Submit(Request request, ResultFn done) {
 void Router::Forward(Request request, ResultFn done) {
   if (!forwarder().HasEarlier(request) && ReplicaHasEarlier(request) &&
       !PLANTED_BUG(kMoveOvertakes)) {
+    DECISION(request.object, "holds {} until its own replica has answered earlier requests",
+             request);
     Request position;
     position.object = request.object;
     position.connection = request.connection;
@@ -131,10 +141,15 @@ void Router::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done
 
 bool Router::DrainSlots(const SlotSet& slots) {
   const bool is_alone = lifecycle_.route().members.members.size() == 1;
-  if (lifecycle_.member() == nullptr || is_alone || PLANTED_BUG(kLeavesWithOpenWrites)) return true;
+  if (lifecycle_.member() == nullptr || is_alone || PLANTED_BUG(kLeavesWithOpenWrites)) {
+    DECISION(kWholeNode, "gives up slots {} without draining (is a member: {}, alone: {})", slots,
+             lifecycle_.member() != nullptr, is_alone);
+    return true;
+  }
   context_.executor->Cancel(step_forward_);
   step_forward_ = context_.executor->After(request_timeout_, [this] { draining_slots_ = {}; });
   draining_slots_ = slots.empty() ? SlotSet::All() : slots;
+  DECISION(kWholeNode, "drains slots {}, and forwards their requests", draining_slots_);
   return lifecycle_.member()->DismissWaiters(draining_slots_);
 }
 
@@ -176,6 +191,7 @@ void Router::Receive(NodeId from, Frame frame) {
     if (!route.members.Holds(route.self, query->request.object)) lifecycle_.Notify(from);
     const Result refusal{
         Outcome::kRefused, {}, EntryId(), stop_.begun() ? kShuttingDown : kGivenAway};
+    DECISION(query->request.object, "answers {} of node {}: {}", query->request, from, refusal);
     return context_.network->Send(
         from, std::make_shared<const Message>(ForwardReply{query->round, refusal}));
   }

@@ -6,6 +6,7 @@
 #include "core/base/check.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -20,6 +21,8 @@ ShardDirectory::ShardDirectory(Disk* disk, IsReplicaFile is_replica_file)
     : disk_(disk), is_replica_file_(is_replica_file) {
   const absl::StatusOr<std::unique_ptr<File>> file = disk->Open(kFile, OpenMode::kExisting);
   had_file_ = !absl::IsNotFound(file.status()) && !PLANTED_BUG(kRouteForgotten);
+  DECISION_IF(!had_file_, kWholeNode, "starts without a stored route (opening the file: {})",
+              file.status());
   std::string bytes;
   if (!had_file_ || !file.ok() || !(*file)->ReadAt(0, (*file)->Size().value_or(0), &bytes).ok())
     return;
@@ -30,6 +33,9 @@ ShardDirectory::ShardDirectory(Disk* disk, IsReplicaFile is_replica_file)
   const bool deletes = in.Varint() == 1;
   members_ = DecodeConfiguration(in.rest()).value_or(Configuration());
   if (deletes && members_.changed() && !PLANTED_BUG(kHalfAReplicaOpened)) phase_ = Phase::kDeletes;
+  DECISION(kWholeNode,
+           "reads {} from its route file (marked for deletion: {}, resumes deleting: {})", members_,
+           deletes, phase_ == Phase::kDeletes);
 }
 
 std::string ShardDirectory::Bytes() const {
@@ -85,6 +91,7 @@ void ShardDirectory::RemoveOne() {
   if (!names.ok()) return;
   const auto next = std::ranges::find_if(*names, is_replica_file_);
   if (next == names->end()) return SyncNames([this] { phase_ = Phase::kHasDeleted; });
+  DECISION(kWholeNode, "removes file {} of its former replica", *next);
   if (disk_->Remove(*next).ok()) SyncNames([] {});
 }
 

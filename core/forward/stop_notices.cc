@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -20,6 +21,7 @@ constexpr int64_t kRoundTripsMax = 16;
 void StopNotices::Begin() {
   CHECK(!begun_);
   begun_ = true;
+  DECISION(kWholeNode, "begins to stop, which concerns nodes {}", context_.audience());
   Tick();
 }
 
@@ -41,16 +43,22 @@ void StopNotices::Tick() {
     if (!PLANTED_BUG(kStopNotAnnounced)) context_.network->Send(node, notice);
   }
   if (on_quiet_ == nullptr) return;
-  if (now - active_at_ >= context_.round_trip * kQuietRoundTrips || now >= quiet_deadline_)
+  if (now - active_at_ >= context_.round_trip * kQuietRoundTrips || now >= quiet_deadline_) {
+    DECISION(kWholeNode, "ends its wait before the stop: the last activity was {} ago",
+             now - active_at_);
     context_.executor->Post(std::exchange(on_quiet_, nullptr));
+  }
 }
 
 void StopNotices::Receive(NodeId from, const Message& message) {
   if (begun_ && std::holds_alternative<ForwardQuery>(message.body))
     active_at_ = context_.clock->Now();
   const auto* reply = std::get_if<ForwardReply>(&message.body);
-  if (reply != nullptr && reply->round == kRound)
+  if (reply != nullptr && reply->round == kRound) {
+    DECISION_IF(!IsStopping(from), kWholeNode, "avoids node {}, which has announced its stop",
+                from);
     stopping_until_[from] = context_.clock->Now() + context_.valid_for;
+  }
 }
 
 bool StopNotices::IsStopping(NodeId node) const {

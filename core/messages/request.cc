@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/model/command_table.h"
+
 namespace paxosstore {
 
 bool MayWrite(const Request& request) {
@@ -33,6 +35,31 @@ std::string_view ToString(Outcome outcome) {
       return "unknown";
   }
   return "?";
+}
+
+std::string ToString(const Request& request) {
+  if (request.commands.empty()) return "an internal request";
+  constexpr size_t kArgumentMax = 24, kCommandsMax = 72;
+  std::string text;
+  for (const model::Command& command : request.commands) {
+    text.append(text.empty() ? "" : "; ").append(command.spec->name);
+    for (const std::string& arg : command.args)
+      text.append(" ").append(arg, 0, kArgumentMax).append(arg.size() > kArgumentMax ? "..." : "");
+  }
+  text = "`" + text.substr(0, kCommandsMax) + (text.size() > kCommandsMax ? "...`" : "`");
+  const RequestId& id = request.id;
+  if (id.client == ClientId(0)) return text;
+  text += " (request " + std::to_string(id.sequence) + " of client " + ToString(id.client);
+  text += id.first ? ", first attempt" : ", since entry " + ToString(id.since);
+  return text + ")";
+}
+
+std::string ToString(const Result& result) {
+  std::string text(ToString(result.outcome));
+  if (result.outcome != Outcome::kOk) return text + " (" + result.reason + ")";
+  text += " at entry " + ToString(result.version);
+  for (const model::Reply& reply : result.replies) text += ", " + ToString(reply);
+  return text;
 }
 
 }  // namespace paxosstore

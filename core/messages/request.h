@@ -124,6 +124,10 @@ struct Result {
 // inside Submit.
 using ResultFn = absl::AnyInvocable<void(Result) &&>;
 
+// These functions return a short description for diagnostics. Long arguments are cut off.
+std::string ToString(const Request& request);
+std::string ToString(const Result& result);
+
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_CORE_MESSAGES_REQUEST_H_

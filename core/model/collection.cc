@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/decision.h"
+#include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/model/element_name.h"
 
@@ -50,8 +52,11 @@ void Collection::RemoveRange(std::string_view from, std::string_view to, uint64_
 
 void Collection::CountRemoved(KeyEntry* entry, uint64_t count) {
   entry->elements -= count;
+  DECISION(ObjectOfKey(key_), "removes {} elements of key {}, which leaves {}", count, key_,
+           entry->elements);
   if (PLANTED_BUG(kEmptyCollectionStays)) return;
   if (entry->elements > 0 || type_ == KeyType::kTable || type_ == KeyType::kStream) return;
+  DECISION(ObjectOfKey(key_), "removes the empty key {}", key_);
   keys_.Erase(key_);
   entry_ = nullptr;
 }

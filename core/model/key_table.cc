@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/base/decision.h"
+#include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/model/element_name.h"
 
@@ -142,6 +144,9 @@ void KeyTable::Store(const std::string& key, Seen& seen) {
     if (!PLANTED_BUG(kErasedKeyStays)) elements_.Delete(ElementName(kKeys, key));
     --stored.count;
   }
+  DECISION_IF(seen.exists != seen.stored, ObjectOfKey(key),
+              "{} key {} among its elements, and counts {} keys", seen.exists ? "stores" : "erases",
+              key, stored.count);
   seen.stored = seen.exists;
   seen.stored_expiry_ms = expiry_ms;
   seen.changed = false;
@@ -186,6 +191,8 @@ void MoveKeysToElements(ObjectState& state, ElementOverlay& elements) {
   state.stored = CountKeys(state);
   for (const auto& [key, entry] : state.keys) {
     if (PLANTED_BUG(kFirstKeyLeftBehind) && key == state.keys.begin()->first) continue;
+    DECISION(ObjectOfKey(key), "moves key {}, one of {}, into its elements", key,
+             state.keys.size());
     elements.Put(ElementName(kKeys, key), Encode(entry));
     if (entry.expires_at_ms != 0) elements.Put(ExpiryName(entry.expires_at_ms, key), "");
   }

@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
+#include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
@@ -72,10 +74,13 @@ uint64_t Keyspace::StringBytesOf(const Command& command) {
 const KeyEntry* Keyspace::Live(std::string_view key) {
   const KeyEntry* const entry = table_.Find(key);
   if (entry == nullptr || !HasExpired(*entry, state_)) return entry;
+  DECISION(ObjectOfKey(key), "finds that key {} expired at {} ms; the time is {} ms", key,
+           entry->expires_at_ms, state_.expired_upto_ms());
   if (PLANTED_BUG(kExpiredKeyTold)) return entry;
   DropElements(*entry);
   table_.Erase(key);
   changed_ = true;
+  DECISION(ObjectOfKey(key), "removes the expired key {}", key);
   return nullptr;
 }
 

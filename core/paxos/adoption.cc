@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -23,7 +24,11 @@ ValuePtr ValueToAdopt(const AcceptorState& own, std::span<const AcceptorState> o
     });
     if (held_by_two != others.end()) best = &*held_by_two;
   }
-  return MUTATE(kAdoptsNothing, best->value, nullptr);
+  ValuePtr value = MUTATE(kAdoptsNothing, best->value, nullptr);
+  DECISION(CurrentObject(),
+           "adopts value {} after the prepare, from its own state ({}) and its views {}", value,
+           own, others);
+  return value;
 }
 
 }  // namespace paxosstore

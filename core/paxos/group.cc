@@ -1,5 +1,6 @@
 #include "core/paxos/group.h"
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -13,9 +14,20 @@ size_t Group::Majority() const {
 // Any three of the four are a joint quorum, and so are the two that stay.
 bool Group::IsQuorum(ReplicaSet replicas) const {
   if (replicas.count() >= Majority()) return true;
+  DECISION_IF(replicas.count() > 1, CurrentObject(),
+              "has no majority with nodes {} of {}: it needs {}", NodesIn(replicas), Nodes(),
+              Majority());
   if (handover.none()) return false;
   const size_t staying = (replicas & ~handover).count();
   return MUTATE(kEitherMajoritySuffices, staying == 2, staying > 0 && replicas.count() == 2);
+}
+
+std::vector<NodeId> Group::NodesIn(ReplicaSet replicas) const {
+  std::vector<NodeId> ids;
+  for (ReplicaIndex i = 0; i < size; ++i) {
+    if (replicas[i]) ids.push_back(nodes[i]);
+  }
+  return ids;
 }
 
 }  // namespace paxosstore

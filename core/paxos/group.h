@@ -6,6 +6,7 @@
 #include <bitset>
 #include <cstddef>
 #include <span>
+#include <vector>
 
 #include "core/base/check.h"
 #include "core/base/ids.h"
@@ -63,6 +64,8 @@ struct Group {
     return replicas;
   }
   std::span<const NodeId> Nodes() const { return {nodes.data(), size}; }
+  // Returns the ids of the nodes in `replicas`.
+  std::vector<NodeId> NodesIn(ReplicaSet replicas) const;
   NodeId SelfId() const { return nodes[self]; }
   bool Contains(NodeId node) const { return Find(node) < size; }
   // REQUIRES: Contains(node).

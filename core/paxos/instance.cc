@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxos/adoption.h"
@@ -80,11 +81,16 @@ Instance::Instance(const Group* group, AcceptorState recovered, const AcceptorSt
   CheckInvariants(actual_);
   if (PLANTED_BUG(kBallotReusedAfterRestart)) actual_.promised = actual_.accepted;
   durable_ = durable != nullptr ? *durable : actual_;
+  DECISION_IF(!actual_.promised.IsNone(), CurrentObject(),
+              "restores its acceptor with promise {} and vote {} for value {}", actual_.promised,
+              actual_.accepted, actual_.value);
 }
 
 void Instance::Regroup(const Group* group) {
   group_ = group;
   if (!PLANTED_BUG(kViewsKeptOverChange)) views_ = {};
+  DECISION(CurrentObject(), "counts votes among {} from now on, with the views {}", group->Nodes(),
+           std::span(views_).first(group->size));
 }
 
 const AcceptorState& Instance::Slot(ReplicaIndex replica) const {
@@ -99,7 +105,12 @@ Ballot Instance::FreshBallot() const {
     round = std::max(round, RoundsBefore(group_->incarnation));
   if (!PLANTED_BUG(kBallotReusedAfterRemoval)) round = std::max(round, group_->rounds_before);
   for (size_t i = 0; i < group_->size; ++i) round = std::max(round, round_of(views_[i].promised));
-  return {round + 1, MUTATE(kEqualBallots, group_->SelfId(), group_->nodes[0])};
+  const Ballot fresh{round + 1, MUTATE(kEqualBallots, group_->SelfId(), group_->nodes[0])};
+  DECISION(CurrentObject(),
+           "picks ballot {}: it has promised {}, and rounds up to {} may have been used earlier",
+           fresh, actual_.promised,
+           std::max(RoundsBefore(group_->incarnation), group_->rounds_before));
+  return fresh;
 }
 
 void Instance::IssuePrepare(Ballot ballot) {
@@ -112,7 +123,12 @@ bool Instance::MayIssueAccept(Ballot ballot) const {
   if (actual_.accepted == ballot && !PLANTED_BUG(kIssueAcceptTwice)) return false;
   ReplicaSet promised = group_->Where([&](ReplicaIndex i) { return Slot(i).promised == ballot; });
   if (PLANTED_BUG(kIssueAcceptWithoutOwnPromise)) promised.set(group_->self);
-  return group_->IsQuorum(promised);
+  if (!group_->IsQuorum(promised)) return false;
+  DECISION(
+      CurrentObject(),
+      "has a quorum of promises for ballot {}: nodes {} of {} (its own promise is {}, its vote {})",
+      ballot, group_->NodesIn(promised), group_->Nodes(), actual_.promised, actual_.accepted);
+  return true;
 }
 
 bool Instance::MayIssueFastAccept() const {
@@ -134,6 +150,9 @@ ValuePtr Instance::Adopted() const {
 }
 
 void Instance::IssueAccept(Ballot ballot, ValuePtr value) {
+  DECISION(CurrentObject(),
+           "votes for value {} at its own ballot {} (promised before: {}, voted: {})", value,
+           ballot, actual_.promised, actual_.accepted);
   CHECK(value != nullptr);
   CHECK_GE(ballot, actual_.promised);
   CHECK_GT(ballot, actual_.accepted);
@@ -180,6 +199,8 @@ std::optional<AcceptorState> Instance::Resolve(const SentState& state) const {
   whole.value = ValueAt(whole.accepted);
   if (whole.value == nullptr) {
     SOMETIMES(kLeftOutValueMissing);
+    DECISION(CurrentObject(), "ignores a vote at ballot {}, whose value it does not have",
+             whole.accepted);
     return std::nullopt;
   }
   return whole;
@@ -190,12 +211,19 @@ std::optional<AcceptorState> Instance::Resolve(const SentState& state) const {
 void Instance::Adopt(const AcceptorState& state) {
   CheckSameBallotSameValue(actual_, state);
   const Ballot accepted_before = actual_.accepted;
+  DECISION_IF(state.promised > std::max(actual_.promised, state.accepted), CurrentObject(),
+              "promises ballot {} (before: {})", state.promised, actual_.promised);
   actual_.promised = std::max(actual_.promised, state.promised);
   const bool allowed = actual_.promised <= state.accepted || PLANTED_BUG(kAcceptIgnoresPromise);
   if (allowed && actual_.accepted < state.accepted && MayVoteAt(state.accepted, actual_, *group_)) {
     actual_.accepted = state.accepted;
     actual_.value = state.value;
   }
+  DECISION_IF(
+      accepted_before < state.accepted, CurrentObject(),
+      "{} value {} at ballot {}: it has promised {} and had voted at {}, in configuration {}",
+      actual_.accepted == state.accepted ? "accepts" : "rejects", state.value, state.accepted,
+      actual_.promised, accepted_before, group_->configuration);
   if (actual_.accepted < state.accepted) SOMETIMES(kPromiseAlone);
   CHECK_MSG(actual_.accepted == accepted_before || actual_.accepted == actual_.promised,
             "accepted below the promise: " + ToString(actual_));
@@ -251,6 +279,11 @@ std::optional<ChosenValue> Instance::Chosen() const {
     const bool needs_all = slot.accepted.IsUnanimous() && !PLANTED_BUG(kUnanimousByMajority);
     const ReplicaSet voters = VotersAt(slot.accepted);
     if (needs_all ? voters.count() < kUnanimousReplicas : !group_->IsQuorum(voters)) continue;
+    DECISION(CurrentObject(),
+             "counts value {} as chosen: nodes {} of {} have accepted ballot {} (majority: {}, its "
+             "own durable vote: {})",
+             slot.value, group_->NodesIn(voters), group_->Nodes(), slot.accepted,
+             group_->Majority(), durable_.accepted);
     CheckAcceptedByQuorum(*this, *group_, slot.accepted);
     return ChosenValue{slot.accepted, slot.value};
   }

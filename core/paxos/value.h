@@ -65,6 +65,9 @@ struct Value {
 };
 using ValuePtr = std::shared_ptr<const Value>;
 
+// Returns the id of the value, as text.
+inline std::string ToString(const Value& value) { return ToString(value.id); }
+
 // True for the same proposal, or if both are null.
 bool SameValue(const ValuePtr& a, const ValuePtr& b);
 

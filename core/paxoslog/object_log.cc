@@ -4,6 +4,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -20,6 +21,9 @@ ObjectLog::ObjectLog(const Group* group, LogState recovered, NodeId fixed_owner)
   CHECK(!recovering_ || pending_.actual() == AcceptorState());
   if (PLANTED_BUG(kPendingTakenForChosen)) TakePendingForChosen();
   if (PLANTED_BUG(kFastPathAfterRestart)) RememberFastRight();
+  DECISION_IF(chosen_ != EntryId(), CurrentObject(),
+              "opens its log at chosen entry {} with value {} (may skip the next prepare: {})",
+              chosen_, chosen_value_, fast_right_);
 }
 
 bool ObjectLog::MayGoFast() const {
@@ -39,6 +43,8 @@ uint64_t ObjectLog::PendingBytes() const {
 
 void ObjectLog::Trust(Ballot promised, Effects& fx) {
   CHECK(recovering_);
+  DECISION(CurrentObject(), "votes again from entry {}, with promise {}", pending_entry(),
+           promised);
   recovering_ = false;
   repeats_promise_ = !promised.IsNone();
   if (!promised.IsNone()) pending_.IssuePrepare(promised);
@@ -47,6 +53,8 @@ void ObjectLog::Trust(Ballot promised, Effects& fx) {
 }
 
 void ObjectLog::Disregard(ReplicaIndex replica) {
+  DECISION(CurrentObject(), "discards what node {} has said about entry {}", group_->nodes[replica],
+           pending_entry());
   pending_.ForgetView(replica);
   owed_[replica] = false;
   holds_[replica] = Ballot();
@@ -71,140 +79,10 @@ void ObjectLog::Retire() {
 void ObjectLog::RepeatPromise(Ballot promised, Effects& fx) {
   CHECK(!recovering_);
   if (promised <= pending_.actual().promised) return;
+  DECISION(CurrentObject(), "takes over promise {} for entry {}", promised, pending_entry());
   pending_.IssuePrepare(promised);
   PersistPending(EntryRecord::Kind::kPromise, fx);
   CheckPreempted(fx);
-}
-
-// --- what this replica undertakes
-
-void ObjectLog::Propose(ValuePtr value, Effects& fx) {
-  CHECK(value != nullptr);
-  CHECK(!recovering_);
-  if (attempt_.has_value()) {
-    CHECK(MayPropose());
-    SOMETIMES(kTrialTookUpValue);
-    attempt_->value = std::move(value);
-    Continue(fx);
-    return;
-  }
-  const bool fast = MayGoFast() && !BUGGIFY(kPrepareAnyway);
-  const bool first = IsUnwritten();
-  attempt_ = Attempt{.ballot = {}, .value = value};
-  if (!fast) return BeginPrepare(pending_.FreshBallot(), fx);
-  fast_right_ = false;
-  CheckOwnsPending(*value);
-  if (first) SOMETIMES(kFastPathAtFirstEntry);
-  if (!first) SOMETIMES(kFastPathAsOwner);
-  attempt_->ballot = FastBallot(group_->SelfId());
-  // At entry 1 the right needs no memory of an earlier entry, so nothing else would keep a
-  // restarted replica from using it a second time: the disk must show the first use before anybody
-  // else can.
-  attempt_->durable_first = first && !PLANTED_BUG(kFirstEntryAtOnce);
-  IssueAccept(attempt_->ballot, std::move(value), fx);
-}
-
-void ObjectLog::ProposeUnanimous(ValuePtr value, Effects& fx) {
-  CHECK(value != nullptr && !recovering_ && MayGoUnanimous());
-  fast_right_ = false;
-  const Incarnation life = MUTATE(kUnanimousBallotReused, group_->incarnation, Incarnation());
-  attempt_ = Attempt{UnanimousBallot(group_->SelfId(), group_->configuration, life), value};
-  IssueAccept(attempt_->ballot, std::move(value), fx);
-}
-
-// The fast path is for whoever wrote the entry before, in this life.
-void ObjectLog::CheckOwnsPending(const Value& value) const {
-  if (IsUnwritten()) {
-    CHECK_EQ(fixed_owner_, group_->SelfId());
-  } else if (!value.skips()) {  // A skip value may be the copy of another replica's proposal.
-    const ProposalId& before = chosen_value_->id;
-    CHECK_MSG(before.proposer == value.id.proposer &&
-                  OpeningOf(before.incarnation) == OpeningOf(value.id.incarnation),
-              ToString(value.id) + " goes fast after " + ToString(before));
-  }
-}
-
-void ObjectLog::StartTrial(Effects& fx) {
-  CHECK(!attempt_.has_value());
-  CHECK(!recovering_);
-  attempt_ = Attempt{};
-  BeginPrepare(pending_.FreshBallot(), fx);
-}
-
-void ObjectLog::Retry(Effects& fx) {
-  CHECK(attempt_.has_value());
-  SOMETIMES(kRetriedHigher);
-  *attempt_ = Attempt{.ballot = {}, .value = attempt_->value};
-  BeginPrepare(pending_.FreshBallot(), fx);
-}
-
-void ObjectLog::BeginPrepare(Ballot ballot, Effects& fx) {
-  CHECK_EQ(ballot.replica, group_->SelfId());
-  fast_right_ = false;
-  attempt_->ballot = ballot;
-  pending_.IssuePrepare(ballot);
-  PersistPending(EntryRecord::Kind::kPromise, fx);
-  // The prepare leaves in MarkDurable: a restarted replica must not issue this ballot a second
-  // time.
-}
-
-void ObjectLog::IssueAccept(Ballot ballot, ValuePtr value, Effects& fx) {
-  attempt_->voted = true;
-  pending_.IssueAccept(ballot, std::move(value));
-  PersistPending(EntryRecord::Kind::kAccept, fx);
-  if (attempt_->durable_first) return;
-  attempt_->sent = true;
-  Broadcast(fx);  // an accept request: our own vote is not given until the disk holds it
-}
-
-void ObjectLog::TryAccept(Effects& fx) {
-  if (!attempt_.has_value() || !attempt_->ballot.IsOrdinary()) return;
-  if (!pending_.MayIssueAccept(attempt_->ballot)) return;
-  ValuePtr value = pending_.Adopted();
-  if (value != nullptr && attempt_->value == nullptr) SOMETIMES(kTrialAdopted);
-  if (value != nullptr && attempt_->value != nullptr && !SameValue(value, attempt_->value)) {
-    SOMETIMES(kAdoptedForeignValue);
-  }
-  if (value == nullptr) value = attempt_->value;
-  if (value != nullptr) return IssueAccept(attempt_->ballot, std::move(value), fx);
-  SOMETIMES(kTrialFoundNothing);
-  attempt_.reset();
-  fx.trial_clear = true;
-}
-
-void ObjectLog::CheckPreempted(Effects& fx) {
-  if (!attempt_.has_value() || attempt_->preempted) return;
-  const ReplicaSet may_vote = group_->Where([this](ReplicaIndex i) {
-    return (i == group_->self ? pending_.actual() : pending_.view(i)).promised <= attempt_->ballot;
-  });
-  const bool are_enough = attempt_->ballot.IsUnanimous() ? may_vote.count() == group_->size
-                                                         : group_->IsQuorum(may_vote);
-  if (may_vote[group_->self] && are_enough) return;
-  SOMETIMES(kPreempted);
-  if (attempt_->ballot.round == 0) SOMETIMES(kFastPathOvertaken);
-  attempt_->preempted = true;
-  fx.preempted = true;
-}
-
-// Who has voted at another unanimous ballot never votes for this attempt, whatever it promises. Of
-// two such proposers the lower one is preempted, so the higher one need not back off.
-void ObjectLog::CheckVotesSplit(Effects& fx) {
-  if (!attempt_.has_value() || attempt_->preempted || attempt_->ballot.IsOrdinary()) return;
-  const Ballot ballot = attempt_->ballot;
-  for (ReplicaIndex i = 0; i < group_->size; ++i) {
-    const Ballot accepted = pending_.view(i).accepted;
-    if (!accepted.IsUnanimous() || accepted == ballot) continue;
-    SOMETIMES(kVotesSplit);
-    return FallBack(fx);
-  }
-  const bool lacks_third = ballot.IsUnanimous() && pending_.durable().accepted == ballot &&
-                           pending_.VotersAt(ballot).count() + 1 == kUnanimousReplicas;
-  if (lacks_third && !std::exchange(attempt_->lacks_third, true)) fx.lacks_third = true;
-}
-
-void ObjectLog::FallBack(Effects& fx) {
-  Retry(fx);
-  fx.fell_back = true;
 }
 
 void ObjectLog::PersistPending(EntryRecord::Kind kind, Effects& fx) {
@@ -234,10 +112,17 @@ void ObjectLog::Receive(NodeId from, const PaxosMessage& message, Effects& fx) {
   if (message.entry <= chosen_) return AnswerFrom(from, message, fx);
   if (message.entry > pending_entry()) {  // we are behind and cannot vote there
     SOMETIMES(kAskedBeyondPending);
+    DECISION(CurrentObject(),
+             "cannot vote on entry {} of node {}: it knows only entry {} as chosen", message.entry,
+             from, chosen_);
     Send(from, MakeStatus(), fx);
     return;
   }
-  if (recovering_) return ReceiveReport(from, message.entry, message.state, fx);
+  if (recovering_) {
+    DECISION(CurrentObject(), "does not vote on entry {}: it is recovering its votes",
+             message.entry);
+    return ReceiveReport(from, message.entry, message.state, fx);
+  }
   MergePending(from, message, fx);
 }
 
@@ -248,6 +133,8 @@ void ObjectLog::Receive(NodeId from, const PaxosMessage& message, Effects& fx) {
 // faster than messages travel, each answer is old when it arrives, and the exchange would never
 // end.
 void ObjectLog::AnswerFrom(NodeId from, const PaxosMessage& message, Effects& fx) {
+  DECISION_IF(message.state.promised.replica == from, CurrentObject(),
+              "sees node {} at entry {}, though entry {} is chosen", from, message.entry, chosen_);
   const ReplicaIndex index = group_->IndexOf(from);
   const bool voted = message.entry == chosen_ && !chosen_ballot_.IsNone() &&
                      message.state.accepted == chosen_ballot_;
@@ -265,6 +152,9 @@ void ObjectLog::AnswerFrom(NodeId from, const PaxosMessage& message, Effects& fx
     return;
   }
   SOMETIMES(kAnsweredFromFrozen);
+  DECISION(CurrentObject(),
+           "tells node {}, which is at entry {}, that entry {} is chosen (it was asked: {})", from,
+           message.entry, chosen_, asks);
   PaxosMessage answer = MakeMessage(index);
   answer.chosen = SentChosen{chosen_, chosen_ballot_, voted ? nullptr : chosen_value_};
   Send(from, std::move(answer), fx);
@@ -303,6 +193,10 @@ void ObjectLog::MergePending(NodeId from, const PaxosMessage& message, Effects& 
     if (PLANTED_BUG(kAcceptNotSynced) && after.accepted != before.accepted) {
       pending_.MarkDurable(after);
     }
+    DECISION(CurrentObject(),
+             "writes promise {} and vote {} for entry {} (counted as durable: {} and {})",
+             after.promised, after.accepted, pending_entry(), pending_.durable().promised,
+             pending_.durable().accepted);
   } else if (asks && OwesAnswer(index, message.view)) {
     SOMETIMES(kStaleViewAnswered);
     owed_[index] = true;
@@ -338,9 +232,13 @@ bool ObjectLog::ReceiveChosen(const SentChosen& chosen, Effects& fx) {
       MUTATE(kNoticeTakesWhatIsHeld, pending_.ValueAt(chosen.ballot), pending_.actual().value);
   if (held == nullptr) {
     SOMETIMES(kNoticeNotUnderstood);
+    DECISION(CurrentObject(), "cannot learn entry {} from a notice: it has no value of ballot {}",
+             chosen.entry, chosen.ballot);
     return false;
   }
   SOMETIMES(kNoticeWithoutValue);
+  DECISION(CurrentObject(), "takes value {} for the one chosen at ballot {}; it has voted at {}",
+           held, chosen.ballot, pending_.actual().accepted);
   Learn(chosen.entry, std::move(held), chosen.ballot, fx);
   return true;
 }
@@ -356,15 +254,17 @@ void ObjectLog::MarkDurable(EntryId entry, const AcceptorState& state, Effects& 
     SOMETIMES(kDurableTooLate);
     return;
   }
+  DECISION(CurrentObject(), "has promise {} and vote {} for entry {} on disk", state.promised,
+           state.accepted, entry);
   pending_.MarkDurable(state);
   repeats_promise_ &= state.promised.IsNone();
-  SOMETIMES_IF(pending_.Chosen().has_value(), kOwnVoteDecided);
   if (attempt_.has_value() && !attempt_->sent && !attempt_->preempted &&
       std::max(state.promised, state.accepted) == attempt_->ballot) {
     attempt_->sent = true;
     Broadcast(fx);
   }
   Continue(fx);
+  SOMETIMES_IF(chosen_ >= entry, kOwnVoteDecided);
 }
 
 // --- consequences
@@ -440,6 +340,10 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
                 (PLANTED_BUG(kOwnerOfEarlierLife) ||
                  (in_this_life && (was_attempted || PLANTED_BUG(kOwnerAfterRemoval))));
   if (PLANTED_BUG(kOwnerByBallot)) fast_right_ = ballot.replica == group_->SelfId();
+  DECISION(CurrentObject(),
+           "learns that entry {} is value {}, at ballot {} (its own attempt: {}, may skip the next "
+           "prepare: {})",
+           entry, value, ballot, was_attempted, fast_right_);
   chosen_value_ = std::move(value);
   pending_ = Instance(group_);
   attempt_.reset();

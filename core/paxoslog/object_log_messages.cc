@@ -3,6 +3,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/object_log.h"
 
@@ -43,6 +44,8 @@ void ObjectLog::Resend(Effects& fx) {
     return pending_.view(i).promised > attempt_->ballot;
   };
   if (group_->Where(is_outranked).any()) {
+    DECISION(CurrentObject(), "gives up ballot {}: nodes {} have promised a higher one",
+             attempt_->ballot, group_->NodesIn(group_->Where(is_outranked)));
     attempt_->preempted = fx.preempted = true;
     return;
   }
@@ -51,7 +54,11 @@ void ObjectLog::Resend(Effects& fx) {
     const AcceptorState& view = pending_.view(i);
     const bool answered =
         attempt_->voted ? view.accepted == attempt_->ballot : view.promised == attempt_->ballot;
-    if (!answered) Send(group_->nodes[i], MakeMessage(i), fx);
+    if (!answered) {
+      DECISION(CurrentObject(), "repeats ballot {} to node {}, which has not answered",
+               attempt_->ballot, group_->nodes[i]);
+      Send(group_->nodes[i], MakeMessage(i), fx);
+    }
   }
 }
 
@@ -64,6 +71,10 @@ SentState ObjectLog::Sent(const AcceptorState& state, ReplicaIndex to) const {
 void ObjectLog::Send(NodeId to, PaxosMessage message, Effects& fx) const {
   if (message.entry != EntryId(0)) {
     const AcceptorState& durable = pending_.durable();
+    DECISION_IF(!message.state.promised.IsNone(), CurrentObject(),
+                "reports promise {} and vote {} for entry {} to node {} (durable: {} and {})",
+                message.state.promised, message.state.accepted, message.entry, to, durable.promised,
+                durable.accepted);
     CHECK_EQ(message.entry, pending_entry());
     CHECK_EQ(message.state.promised, durable.promised);
     CHECK_EQ(message.state.accepted, durable.accepted);

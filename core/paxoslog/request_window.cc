@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -73,6 +74,11 @@ void RequestWindow::RememberClient(ClientSlot slot, size_t slots_max) {
   while (clients_.size() > slots_max) {
     SOMETIMES(kWindowEvicted);
     if (!PLANTED_BUG(kFloorNotRaised)) Forget(clients_.front());
+    DECISION(
+        CurrentObject(),
+        "forgets request {} of client {} (entry {}, token {}); the floor is entry {}, token {}",
+        clients_.front().sequence, clients_.front().client, clients_.front().entry,
+        clients_.front().token, floor_, token_floor_);
     CHECK_LE(clients_.front().entry, floor_);
     clients_.erase(clients_.begin());
   }
@@ -85,6 +91,8 @@ void RequestWindow::EvictLargeAnswers(EntryId entry) {
     const uint64_t age = entry.value() - slot.entry.value();
     if (bytes <= kAnswerBytesMax && age <= kCarriedBytesMax / bytes) return false;
     Forget(slot);
+    DECISION(CurrentObject(), "forgets the answer of {} bytes to client {}; the floor is entry {}",
+             bytes, slot.client, floor_);
     return true;
   });
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -108,12 +109,16 @@ void FailureDetector::OnLate(NodeId peer, Service service, Instant now, Duration
   const ExponentialBackoff& pauses = options_.pauses;
   breaker.pause = std::clamp(at_least, pauses.After(breaker.pause), pauses.most);
   breaker.until = now + breaker.pause;
+  DECISION(kWholeNode, "avoids node {} for {}: it has not served a request in time", peer,
+           breaker.pause);
 }
 
 void FailureDetector::OnFailure(NodeId peer, Service service, Instant asked_at, Instant now) {
   // If the peer was late before, this request was a trial, and Arrange has already begun the
   // circuit breaker's next pause.
   const Breaker& breaker = Of(peer).breakers[Index(service)];
+  DECISION(kWholeNode, "notes that node {} has failed a request of {} (last served: {}, pause: {})",
+           peer, asked_at, breaker.served_at, breaker.pause);
   if (breaker.served_at > asked_at || breaker.pause != Duration()) return;
   if (!PLANTED_BUG(kPassedOnToSilent)) OnLate(peer, service, now);
 }
@@ -121,6 +126,7 @@ void FailureDetector::OnFailure(NodeId peer, Service service, Instant asked_at, 
 void FailureDetector::OnReportedLate(NodeId peer, Service service, Instant now) {
   Instant& until = peers_[peer].breakers[Index(service)].until;
   until = std::max(until, now + options_.pauses.first);
+  DECISION(kWholeNode, "avoids node {} until {}: another node found it late", peer, until);
 }
 
 bool FailureDetector::IsAvoided(NodeId peer, Service service, Instant now) const {
@@ -134,6 +140,9 @@ void FailureDetector::Arrange(Placement::Nodes& order, Service service, bool may
     // A trial counts as failed until the peer has served it, so that only one request is at risk.
     if (may_try && !IsAvoided(first, service, now) && !PLANTED_BUG(kSilentForEver))
       return OnLate(first, service, now);
+    DECISION(kWholeNode,
+             "asks node {} last: it is avoided until {} (this request could try it: {})", first,
+             Of(first).breakers[Index(service)].until, may_try);
     std::rotate(order.begin(), order.begin() + 1, order.end());
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -38,6 +39,9 @@ void RepairPace::Learn(Instant now, size_t bucket) {
   for (uint32_t slower = 0; slower * 100 <= period_.requests;) slower += period_.by_time[--p99];
   if (p99s_.size() == kPeriods && !PLANTED_BUG(kRushStaysUsual)) p99s_.erase(p99s_.begin());
   p99s_.push_back(p99);
+  DECISION(kWholeNode,
+           "learns latency bucket {} as a usual p99, and now has {} (during a repair: {})", p99,
+           p99s_, now < anybody_repairs_until_);
   period_ = {};
 }
 
@@ -57,6 +61,9 @@ void RepairPace::Judge(Instant now) {
   uint32_t next = suffer ? slowdown_ * 2 : slowdown_ * 7 / 8;
   if (window_.requests == 0 && !PLANTED_BUG(kRepairSlowForNobody)) next = 1;
   next = std::clamp(next, 1u, slowdown_max_);
+  DECISION_IF(next > 1 || slowdown_ > 1, kWholeNode,
+              "sets the slowdown of repair to {} (before: {}): {} of {} requests were slow", next,
+              slowdown_, window_.slow, window_.requests);
   if (std::exchange(slowdown_, next) != next) has_news_ = true;
   window_ = {now, std::nullopt};
 }
@@ -73,6 +80,9 @@ uint32_t RepairPace::Slowdown(Instant now) {
 
 Duration RepairPace::TimeFor(Instant now, Duration least) {
   const Duration time = least * int64_t{Slowdown(now)};
+  DECISION_IF(least > Duration(), kWholeNode,
+              "stretches a repair step from {} to {} (its own clients need a factor of {})", least,
+              time, slowdown_);
   // Announce a new repair at once. Otherwise the other members would learn the latencies until the
   // next heartbeat as their usual ones.
   if (now >= repairs_until_) has_news_ = true;

@@ -7,6 +7,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
 #include "core/replica/context/heartbeats.h"
@@ -113,6 +114,7 @@ void Shard::Impl::OnMembers() {
   if (now.changed() && core.seam.on_members != nullptr) core.seam.on_members(now);
   if (now.changed() && !reconfiguration.is_member()) {
     SOMETIMES(kRemoved);
+    DECISION(kWholeNode, "stops its replica: it is no member of {}", now);
     core.failed = true;
     return requests.RefuseAll(WhyStopped());
   }
@@ -234,6 +236,7 @@ void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
   if (members.health.LeftToOthers(object->log(), message)) return SOMETIMES(kGrowthLeftToOthers);
   const EntryId entry_before = object->log().pending_entry();
   const bool held_before = object->log().HoldsPendingValue();
+  const DecisionScope scope(object->name);
   ProtocolStep step;
   object->protocol.Receive(from, message, step);
   objects.CarryOut(*object, std::move(step));
@@ -292,6 +295,8 @@ const char* Shard::Impl::WhyStopped() const {
 void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
   Turn turn(&core);
   draining_ = true;
+  DECISION(kWholeNode, "drains shard {}, with {} requests open", core.seam.shard,
+           requests.queue.size());
   requests.expiry.Stop();
   collector_.Stop();
   reconfiguration.Stop();

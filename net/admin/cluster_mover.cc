@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/strings/strip.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
@@ -64,6 +65,8 @@ class ShardMove {
       before_ = std::exchange(seen_, left);
     }
     const std::optional<MemberChange> change = target_->NextChange(now().configuration);
+    DECISION(kWholeNode, "has {} of {} slot replicas of shard {} left to move in configuration {}",
+             left, distance_, shard_, now().configuration.id);
     if (!change.has_value() && PLANTED_BUG(kMoverSkipsLastTransfer)) return absl::OkStatus();
     // A node gives up slots only when the remaining members hold all data.
     if (!change.has_value() || change->kind != MemberChange::Kind::kAdd)
@@ -146,6 +149,7 @@ class ShardMove {
     if (!asked.view.ok()) return absl::UnavailableError("node " + ToString(to) + " is down");
     const absl::StatusOr<std::string> answer =
         AskNode(survey_->system(), asked.node.host, asked.node.resp_port, words);
+    DECISION(kWholeNode, "sends {} to node {}: {}", words, to, answer.status());
     absl::string_view text = answer.status().message();
     if (answer.ok()) return answer;
     if (absl::ConsumePrefix(&text, "ERR ")) return absl::FailedPreconditionError(text);
@@ -251,6 +255,8 @@ absl::Status MoveTo(const Layout& target, Duration timeout, Survey* survey) {
       if (had_work[shard]) done += moves[shard].Done(), all += kMoveComplete;
       if (awaited.size() == kShardsAtOnce) continue;
       const absl::Status step = moves[shard].Step();
+      DECISION(kWholeNode, "takes the move of shard {} for {}", shard,
+               step.ok() ? "complete" : "incomplete: " + std::string(step.message()));
       if (step.ok()) continue;
       if (!absl::IsUnavailable(step)) return step;
       awaited.push_back("shard " + std::to_string(shard) + ": " + std::string(step.message()));

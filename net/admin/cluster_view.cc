@@ -9,6 +9,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 
@@ -161,6 +162,8 @@ void Survey::Ask(NodeConfig::Node node) {
       shards_[i] = view->shards[i];
   }
   if (view.ok()) node.zone = view->Where(node.id).zone;
+  DECISION(kWholeNode, "surveys node {}, and knows the members {}: {}", node.id, Members(),
+           view.status());
   asked_.insert_or_assign(node.id, Asked{node, std::move(view)});
 }
 

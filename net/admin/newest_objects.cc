@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
@@ -67,6 +68,8 @@ class Finder {
   // Returns false if the object was never written.
   absl::StatusOr<bool> Find() {
     RETURN_IF_ERROR(FindValue());
+    DECISION(found_.name, "takes entry {} with value {} for the newest (from a pending vote: {})",
+             found_.entry, found_.value, found_.finished);
     if (found_.unreadable) return true;
     if (found_.value == nullptr) return false;
     ASSIGN_OR_RETURN(found_.state, model::DecodeObjectState(found_.value->payload));
@@ -90,6 +93,8 @@ class Finder {
     }
     for (const auto& [node, state] : states) {
       const bool fills_in = state.chosen == found_.entry && found_.value == nullptr;
+      DECISION(found_.name, "reads the copy of node {}: entry {}, pending ({})", node, state.chosen,
+               state.pending);
       if (state.chosen <= found_.entry && !fills_in && !PLANTED_BUG(kRecoverTakesLastCopy))
         continue;
       found_.entry = state.chosen;

@@ -7,6 +7,7 @@
 
 #include "absl/strings/numbers.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/client/resp_client.h"
@@ -169,6 +170,9 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
     const bool is_moved = error.starts_with("MOVED") && !PLANTED_BUG(kRestoreStopsAtRedirection);
     const bool refused =
         is_moved || error.starts_with("OVERLOADED") || error.starts_with("CLUSTERDOWN");
+    DECISION_IF(is_error || unknown, kWholeNode, "{} request {} after attempt {}: {}",
+                unknown || refused ? "retries" : "ends", name.sequence, attempt + 1,
+                reply.ok() ? reply->text : reply.status().ToString());
     if (!unknown && !refused) return reply;
     again |= unknown;
     why = reply.ok() ? reply->text : std::string(reply.status().message());

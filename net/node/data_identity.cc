@@ -10,6 +10,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/files.h"
@@ -64,6 +65,7 @@ absl::StatusOr<bool> HasShardDirectory(FileSystem& files, const std::string& fol
 absl::Status WriteIdentityFile(FileSystem& files, const std::string& folder,
                                const std::string& text) {
   const std::string path = folder + "/" + kFile;
+  DECISION(kWholeNode, "writes {}: {}", path, text);
   if (PLANTED_BUG(kIdentityNotSynced)) {
     ASSIGN_OR_RETURN(const auto file, files.Open(path, FileSystem::Access::kOverwrite));
     return file->Append(text);
@@ -184,6 +186,7 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(System& system, const NodeConfig& co
   RETURN_IF_ERROR(text.status());
   const Identity theirs = Parse(*text);
   if (!ParseWhose(theirs.whose).has_value()) {
+    DECISION(kWholeNode, "refuses to start: {} is damaged, and has {} bytes", path, text->size());
     return absl::FailedPreconditionError(path +
                                          ": is damaged. If this is the data directory of the "
                                          "configured node, write this line into the file: " +
@@ -196,6 +199,7 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(System& system, const NodeConfig& co
         path + ": the data directory belongs to " + theirs.whose + "; the configuration says " +
         ours + (others ? ". To change members, use paxosctl cluster" : ""));
   }
+  DECISION(kWholeNode, "accepts the data directory of {} as {}", theirs.whose, ours);
   // An earlier process may have been killed before it synced the name of a new identity file or of
   // a shard's directory.
   RETURN_IF_ERROR(files.SyncDirectory(config.data_dir));

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/files.h"
@@ -167,6 +168,7 @@ void Node::Serve() {
   }
   WatchDataFormat();
   WatchOthers(FailureDetector({kDownAfter, kDownAfter}));
+  DECISION(kWholeNode, "begins to serve clients as incarnation {}", shards_.incarnation);
   server_->Start(PointersTo<net::Backend>(backends_), shards_.incarnation);
   log_->info("ready: clients are served at {}:{}, peers at {}:{}", config_.resp_listen,
              config_.Self().resp_port, config_.peer_listen, config_.Self().peer_port);
@@ -195,6 +197,7 @@ void Node::OnMembers(ShardId shard, const Configuration& now) {
 // have read its directory first. After a lost disk, only the other nodes know the members.
 void Node::LeaveIfRemoved() {
   if (shards_.ready < hosts_.size() || !book_.WasRemoved(config_.self)) return;
+  DECISION(kWholeNode, "finds that it was removed from the cluster");
   if (PLANTED_BUG(kRemovedNodeKeepsRunning)) return;
   home().After(book_.HaveAllChanged() ? Duration() : kAwaitAllShardsFor, [this] {
     if (book_.WasRemoved(config_.self))
@@ -243,6 +246,7 @@ void Node::WatchOthers(FailureDetector detector) {
 void Node::BeginShutdown(const std::string& why) {
   if (stopping_) return;
   stopping_ = true;
+  DECISION(kWholeNode, "begins to shut down: {}", why);
   log_->info("{}: finishing the requests in progress", why);
   if (PLANTED_BUG(kStopsWithoutDraining)) return StopAll();
   // The shards serve until the clients are done: one command may consist of many requests.
@@ -269,6 +273,7 @@ void Node::OnDrained() {
 
 void Node::Fail(const absl::Status& status) {
   if (stopping_ && !exit_code_.has_value()) return;
+  DECISION(kWholeNode, "stops after a failure: {}", status);
   if (!absl::IsAborted(status)) {
     exit_code_ = 1;
     log_->critical("stopping: {}", std::string(status.message()));
@@ -283,6 +288,8 @@ void Node::Fail(const absl::Status& status) {
 }
 
 void Node::StopAll() {
+  DECISION(kWholeNode, "closes all connections and stops, with {} of {} shards drained",
+           shards_.drained, hosts_.size());
   server_->CloseAll();
   // Post the stop, because the other loops still have to send their last replies.
   for (const auto& loop : loops_) loop->Post([&loop] { loop->Stop(); });

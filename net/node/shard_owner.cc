@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/files.h"
@@ -46,6 +47,7 @@ absl::StatusOr<std::optional<ShardOwner::Record>> ReadRecord(FileSystem& files,
   constexpr int kReadsOfOwner = 3;
   for (int read = 0; read < kReadsOfOwner; ++read) {
     const absl::StatusOr<std::string> text = ReadWholeFile(files, folder + "/" + kOwnerFile);
+    DECISION_IF(!text.ok(), kWholeNode, "cannot read the owner of {}: {}", folder, text.status());
     if (text.ok()) {
       if (std::optional<ShardOwner::Record> record = ParseRecord(*text)) return record;
     } else if (absl::IsNotFound(text.status()) || PLANTED_BUG(kUnreadOwnerTakenForMissing)) {
@@ -95,6 +97,8 @@ absl::Status ShardOwner::Claim(ShardId shard, uint64_t proposal) {
     return absl::FailedPreconditionError(folder_ + ": the directory belongs to " + record_.whose +
                                          "; expected: " + ours + ". Nothing has been changed");
   }
+  DECISION(kWholeNode, "accepts the directory of {} as {} (had an owner file: {})", record_.whose,
+           ours, found.has_value());
   if (!found.has_value()) Write();
   if (record_.replaces_lost && !record_.bootstrap.is_settled) {
     warn_(folder_ +

@@ -5,7 +5,7 @@ paxosstore_library(net_server PLANTED
           keyspace_commands.cc legacy_relay.cc login_budget.cc member_commands.cc metrics.cc monitoring.cc object_walk.cc
           outbox.cc outcome.cc page_selector.cc reach.cc scan_cursor.cc script_cache.cc script_commands.cc
           server_command_table.cc shard_backend.cc slow_log.cc subscribers.cc subscriptions.cc users.cc
-  PLANTED_SOURCES channel_commands.cc connection.cc connection_drain.cc fan_out.cc inbox.cc key_commands.cc key_scan.cc
+  PLANTED_SOURCES channel_commands.cc connection.cc connection_drain.cc connection_output.cc fan_out.cc inbox.cc key_commands.cc key_scan.cc
           keyless_scripts.cc node_facts.cc permissions.cc relay.cc reply_queue.cc server.cc server_command.cc submit_all.cc
           transaction.cc transaction_commands.cc
   LINK core_forward core_model core_replica core_streams net_password_hash net_resp net_transport storage_engines absl::btree

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/errors.h"
 #include "core/model/glob.h"
@@ -30,6 +31,7 @@ OptionalReply Add(ServerCall& call, Kind kind, std::string_view what) {
   // The connection may be closed during the loop if the confirmations exceed its output limit.
   for (size_t i = 1; i < call.argv.size() && call.core.clients.contains(client); ++i) {
     call.core.subscriptions.Lock()->Add(kind, call.argv[i], client);
+    DECISION(kWholeNode, "subscribes connection {} to {}", client, call.argv[i]);
     Confirm(call, what, Reply::Bulk(call.argv[i]));
   }
   return std::nullopt;
@@ -54,11 +56,14 @@ Reply DeliverToAll(ServerCall& call, const std::string& channel, const std::stri
   for (ServerCore& there : call.core.shared->cores) {
     if (&there == &call.core) continue;
     const int64_t listeners = std::ssize(there.subscriptions.Lock()->ListenersTo(channel));
+    DECISION_IF(listeners > 0, kWholeNode, "finds {} subscribers of {} on loop {}", listeners,
+                channel, there.thread);
     if (listeners == 0 || PLANTED_BUG(kOtherLoopsMissMessage)) continue;
     count += listeners;
     NotifyLoop(call.core, call.client, there,
                [channel, message](ServerCore& core) { Deliver(core, channel, message); });
   }
+  DECISION(kWholeNode, "delivers {} on channel {} to {} subscribers", message, channel, count);
   return Reply::Integer(count);
 }
 

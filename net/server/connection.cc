@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
@@ -123,6 +124,7 @@ void Connection::Admit() {
   const bool is_newcomer = command == nullptr && share_.in_flight == 0 && !held_back_;
   turned_away_ = loads && is_newcomer && admission.IsOverdue(session_.last_command);
   if (!loads || turned_away_) return Run(argv_);
+  DECISION(kWholeNode, "lets {} of connection {} wait for admission", argv_[0], session_.id);
   in_line_ = true;
   admission.Join(core_->clock->Now(), [self = Ptr(this)] { self->TakeTurn(); });
 }
@@ -203,6 +205,9 @@ void Connection::Run(std::vector<std::string>& argv) {
     return Close();
   }
   if (core_->draining_since.has_value()) return Fill(Reserve(), ShuttingDownError());
+  DECISION(kWholeNode,
+           "takes {} from connection {} (user: '{}', open replies: {}, behind a barrier: {})",
+           argv[0], session_.id, session_.user, replies_.size(), after_barrier_);
   if (!MayRun(session_, argv)) return Fill(Reserve(), NotAllowedError(session_));
   if (core_->shared->monitors > 0) NotifyMonitors(*core_, *this, argv);
   core_->shared->scripts.Resolve(argv);
@@ -216,6 +221,8 @@ void Connection::Run(std::vector<std::string>& argv) {
     after_barrier_ = IsBarrier(*command, argv, session_) ||
                      (command->last_key < 0 && argv.size() - 1 > RequestsAtOnce(*core_->backend));
     if (after_barrier_ && replies_.size() > 0) {
+      DECISION(kWholeNode, "holds {} of connection {} until the earlier commands are answered",
+               argv[0], session_.id);
       barrier_ = command;
       barrier_argv_ = std::move(argv);
       return;
@@ -233,6 +240,7 @@ void Connection::Run(std::vector<std::string>& argv) {
 
 // Refuses the current command. This must be cheap, because it takes time from admitted clients.
 void Connection::TurnAway() {
+  DECISION(kWholeNode, "refuses a command of connection {}: the node is overloaded", session_.id);
   ++core_->counters.commands_refused;
   if (silent_ || replies_.size() > 0) return Fill(Reserve(), OverloadedError());
   static const std::string& line = *new std::string("-" + OverloadedError().text + "\r\n");
@@ -295,6 +303,8 @@ void Connection::Submit(model::Command command, std::string_view object, const R
   const bool may_wait = command.WaitMs().has_value() && !takes_again;
   Begun begun{session_.last_command, std::string(command.spec->name), std::string(command.Key(0))};
   request.commands.push_back(std::move(command));
+  DECISION(request.object, "submits {} of connection {}, in the order of connection {}", request,
+           session_.id, request.connection);
   if (may_wait) return SubmitWaiting(std::move(request));
   begun.bytes = BytesOf(request);
   core_->admission->Begin(share_, begun.bytes);
@@ -399,61 +409,6 @@ void Connection::SchedulePump() {
   });
 }
 
-// All replies from one iteration of the event loop are sent in one write.
-void Connection::ScheduleFlush() {
-  if (waiting_writable_) return CloseIfSlow();
-  if (flush_scheduled_) return;
-  flush_scheduled_ = true;
-  core_->executor->Post([self = Ptr(this)] {
-    self->flush_scheduled_ = false;
-    if (!self->closed_) self->Flush();
-  });
-}
-
-void Connection::Flush() {
-  bool wrote = false;
-  while (!waiting_writable_) {
-    if (written_ == writing_.size()) {
-      if (writing_.capacity() > core_->options.output_pause_bytes) std::string().swap(writing_);
-      writing_.clear();
-      written_ = 0;
-      replies_.Write(out_);
-      if (out_.empty()) break;
-      if (std::exchange(wrote, true)) return ScheduleFlush();  // yield to other connections
-      writing_.swap(out_);
-    }
-    const absl::StatusOr<size_t> n = stream_->TryWrite(std::string_view(writing_).substr(written_));
-    if (!n.ok()) return Close();
-    if (*n == 0) return WaitWritable();
-    core_->counters.bytes_out += *n;
-    written_ = MUTATE(kPartialWriteLosesRest, written_ + *n, writing_.size());
-  }
-  const bool barrier_is_due = barrier_ != nullptr && replies_.size() == 0;
-  if (barrier_is_due || ((held_back_ || !reading_) && !MustWait())) SchedulePump();
-  CloseIfDone();
-}
-
-void Connection::WaitWritable() {
-  CloseIfSlow();
-  if (closed_) return;
-  waiting_writable_ = true;
-  stream_->WaitWritable([self = Ptr(this)](absl::Status status) {
-    self->waiting_writable_ = false;
-    if (!status.ok()) return self->Close();
-    self->Flush();
-  });
-  ReadAhead();
-}
-
-void Connection::CloseIfSlow() {
-  if (closed_ || PLANTED_BUG(kOutputUnbounded) || output_bytes() <= core_->options.output_bytes_max)
-    return;
-  ++core_->counters.connections_closed_slow;
-  core_->log->warn("client {}: closed, it does not read its replies ({} bytes are pending)",
-                   session_.address, output_bytes());
-  Close();
-}
-
 void Connection::CloseIfDone() {
   if (session_.closing && !in_line_ && barrier_ == nullptr && replies_.size() == 0 &&
       output_bytes() == 0) {
@@ -469,6 +424,8 @@ void Connection::StopWaiting() {
 void Connection::Close() {
   if (closed_) return;
   closed_ = true;
+  DECISION(kWholeNode, "closes connection {}, with {} replies open and {} bytes unsent",
+           session_.id, replies_.size(), output_bytes());
   CountReadAhead(0);
   StopWaiting();
   AbandonLogin();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/ascii.h"
+#include "core/base/decision.h"
 #include "core/model/errors.h"
 #include "net/server/server_command.h"
 
@@ -56,6 +57,7 @@ namespace {
 Reply FailLogin(ServerCore& core, Session& session, Users::Verdict verdict) {
   ++core.counters.failed_logins;
   ++session.failed_logins;
+  DECISION(kWholeNode, "rejects login {} of connection {}", session.failed_logins, session.id);
   if (const uint64_t count = core.shared->failed_logins_log.Count(core.clock->Now()); count > 0)
     core.log->warn("client {}: failed login ({} since the last such line)", session.address, count);
   return Reply::Error(verdict == Users::Verdict::kWrong
@@ -78,6 +80,7 @@ void LogIn(ServerCall& call, const std::string& user, const std::string& passwor
         if (verdict != Users::Verdict::kRight)
           return std::move(done)(FailLogin(core, session, verdict));
         session.user = user;
+        DECISION(kWholeNode, "logs connection {} in as {}", session.id, user);
         core.shared->login_budget.Lock()->OnLoggedIn(session.id);
         std::move(done)(std::nullopt);
       });

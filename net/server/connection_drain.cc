@@ -5,6 +5,7 @@
 // the socket stays open until the client has acknowledged all bytes and has stopped sending.
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "net/server/connection.h"
 
@@ -33,11 +34,15 @@ void Connection::CheckDrained() {
                         stream_->unread_bytes() == 0;
   if (is_quiet && stream_->unacknowledged_bytes() <= (output_ended_ ? 1u : 0u)) return Close();
   if (is_quiet || output_ended_ || now - *core_->draining_since < kRefuseFor) return;
+  DECISION(kWholeNode, "ends its output to connection {}, which keeps sending during the drain",
+           session_.id);
   output_ended_ = true;
   stream_->ShutdownWrite();
 }
 
 void Connection::CloseFlushed() {
+  DECISION(kWholeNode, "cuts connection {} off, with {} replies open", session_.id,
+           replies_.size());
   if (!waiting_writable_) Flush();
   Close();
 }

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "net/server/connection.h"
 
 namespace paxosstore::net {
@@ -17,6 +18,7 @@ void Connection::ChargeUnauthenticated(size_t bytes) {
   // period, so its pauses are short.
   if (now - session_.since < LoginBudget::kGrace) pause = std::min(pause, LoginBudget::kGrace / 5);
   if (pause == Duration()) return;
+  DECISION(kWholeNode, "pauses connection {}, which has not logged in, for {}", session_.id, pause);
   ++pauses_;
   core_->executor->After(pause, [self = Ptr(this)] {
     if (--self->pauses_ == 0 && !self->closed_) self->Pump();

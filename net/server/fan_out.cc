@@ -8,6 +8,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/string_view.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
@@ -89,13 +90,17 @@ void Join::Take(const std::vector<size_t>& keys, Reply reply) {
 }
 
 void Join::OnResult(const std::vector<size_t>& keys, Result result) {
+  DECISION(kWholeNode, "joins the part for the keys at {} of a split command: {}", keys, result);
   if (result.outcome == Outcome::kOk) {
     Take(keys, std::move(result.replies.at(0)));
   } else {
     unknown = unknown || result.outcome != Outcome::kRefused;
     failure = std::move(result);
   }
-  if (--waiting == 0) std::move(answer)(Whole());
+  if (--waiting > 0) return;
+  Reply whole = Whole();
+  DECISION(kWholeNode, "answers a split command, of which {} parts were done: {}", done, whole);
+  std::move(answer)(std::move(whole));
 }
 
 Reply Join::Whole() {
@@ -133,6 +138,8 @@ void FanOut(Backend& backend, const Command& command, uint64_t connection, Answe
   join->waiting = parts.size();
   join->failure.outcome = Outcome::kOk;
   join->values.resize(command.KeyCount());
+  DECISION(kWholeNode, "splits {} of connection {} into {} parts", command.spec->name, connection,
+           parts.size());
   std::vector<Request> requests;
   requests.reserve(parts.size());
   for (Part& part : parts) {

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/model/command.h"
 #include "net/server/object_walk.h"
 #include "net/server/submit_all.h"
@@ -38,6 +39,8 @@ struct Flush : std::enable_shared_from_this<Flush> {
       failure = {Outcome::kRefused, {}, EntryId(), page.refused};
       return End();
     }
+    DECISION(kWholeNode, "clears the objects {} of shard {} (last page: {})", page.objects, shard,
+             page.finished);
     open = page.objects.size();
     if (open == 0) return GoOn();
     std::vector<Request> requests;

@@ -3,12 +3,16 @@
 #include <string_view>
 
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
 
 Inbox::Received Inbox::Receive(const RelaySegment& segment) {
   Received received;
+  DECISION_IF(!segment.bytes.empty(), kWholeNode,
+              "gets {} relayed bytes at offset {}, and expects offset {} (same stream: {})",
+              segment.bytes.size(), segment.offset, next_, segment.stream == stream_);
   if (segment.stream == stream_) {
     received.gap = segment.offset > next_;
   } else {
@@ -40,6 +44,9 @@ Inbox::Received Inbox::Receive(const RelaySegment& segment) {
     received.publications.push_back({std::string(channel), std::string(message)});
   }
   if (rest.size() < partial_.size()) std::string(rest).swap(partial_);
+  DECISION_IF(received.gap || !segment.bytes.empty(), kWholeNode,
+              "takes {} relayed messages, up to offset {} (after a gap: {})",
+              received.publications.size(), next_, received.gap);
   received.ack = {stream_, next_};
   return received;
 }

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/cursor.h"
@@ -39,6 +40,8 @@ struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
       }
       if (page.next.has_value() && !PLANTED_BUG(kKeysEndsAfterOnePage))
         return self->Continue(*page.next);
+      DECISION(kWholeNode, "ends KEYS with {} keys (pages remain: {})", self->found.size(),
+               page.next.has_value());
       std::move(self->answer)(Reply::Array(std::move(self->found)));
     };
     ReadKeys(*backend, from, kObjectsAtOnce, std::move(collect), &walk);
@@ -149,6 +152,8 @@ OptionalReply Scan(ServerCall& call) {
     from = ParseScanCursor(std::to_string(own), backend.shards()).value_or(ScanPosition());
   }
   if (!from.has_value()) return model::CursorError();
+  DECISION(kWholeNode, "continues the scan of cursor {} at place {} of shard {}", call.argv[1],
+           from->object_place, from->shard);
   std::optional<Reply> error;
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 2, error, true);
   if (error.has_value()) return error;

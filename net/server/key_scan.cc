@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "net/server/outcome.h"
@@ -57,11 +58,15 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
       return Fail(OutcomeError({Outcome::kRefused, {}, EntryId(), listed.refused},
                                backend->QuorumReachable()));
     }
+    DECISION(kWholeNode, "lists {} objects of shard {} from place {}", listed.objects.size(),
+             from.shard, from.object_place);
     objects = std::move(listed.objects);
     std::ranges::stable_sort(objects, {}, PlaceOfObject);
     page.next = {from.shard, listed.next_place};
     if (PLANTED_BUG(kScanSkipsLastObject) && !listed.finished && !objects.empty())
       objects.pop_back();
+    DECISION(kWholeNode, "scans the {} objects {}, and continues at place {}", objects.size(),
+             objects, listed.next_place);
     if (from.key_place > 0) return SelectKeysAt(from.object_place, from.key_place);
     ReadKeysOf(*backend, from.shard, objects,
                [self = shared_from_this()](KeyPage read) { self->OnRead(std::move(read)); });

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
@@ -37,6 +38,7 @@ std::variant<model::Command, model::Reply> ParseClientCommand(ServerCore& core,
   state.head.stamp_ms = time_us / 1000;
   state.head.script_time_us = time_us - 1;  // TIME returns the next microsecond
   const uint64_t seed = MUTATE(kKeylessSeedRepeats, core.random->Next(Draw::kClient), 0);
+  DECISION(kWholeNode, "runs a script without keys at time {} us, with seed {}", time_us, seed);
   return model::Evaluate({spec, std::move(argv), seed}, state).reply;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/ascii.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/errors.h"
 #include "net/server/server_command.h"
@@ -31,6 +32,7 @@ bool MayRun(const Session& session, const std::vector<std::string>& argv) {
   if (!session.user.empty() || MUTATE(kWrongPasswordAdmits, false, session.failed_logins > 0))
     return true;
   const ServerCommand* const command = FindServerCommand(argv[0]);
+  DECISION(kWholeNode, "checks {} of connection {}, which has not logged in", argv[0], session.id);
   if (PLANTED_BUG(kDataBeforePassword) && command == nullptr) return true;
   return command != nullptr && command->flags.find("no_auth") != std::string_view::npos;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "net/server/legacy_relay.h"
 #include "net/server/loops.h"
@@ -52,6 +53,7 @@ void Relay::FollowNodes() {
 void Relay::Send(std::string_view channel, std::string_view message) {
   if (peers_.empty()) return;
   if (PLANTED_BUG(kBurstDropped) && outbox_.Lag(core_.clock->Now()) > Outbox::kWindowBytes) return;
+  DECISION(kWholeNode, "relays {} on channel {} to {} nodes", message, channel, peers_.size());
   outbox_.Append(channel, message, core_.clock->Now());
   ScheduleFlush();
 }
@@ -82,6 +84,8 @@ void Relay::OnConnected(NodeId node, uint16_t protocol) {
         node.value());
     peer.legacy = MakeLegacyRelay(node);
   }
+  DECISION(kWholeNode, "relays to node {} over its {} port: it speaks protocol {}", node,
+           peer.legacy == nullptr ? "peer" : "client", protocol);
   outbox_.OnConnected(node, core_.clock->Now());
   ScheduleFlush();
 }

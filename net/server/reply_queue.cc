@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
@@ -22,6 +23,9 @@ ReplyQueue::Ticket ReplyQueue::Reserve(RespVersion version, bool silent) {
 void ReplyQueue::Fill(Ticket ticket, model::Reply reply) {
   if (PLANTED_BUG(kRepliesInOrderOfCompletion))
     ticket = first_ + (std::ranges::find(slots_, false, &Slot::ready) - slots_.begin());
+  DECISION_IF(slots_.size() > 1, kWholeNode,
+              "puts {} into place {} of a connection's replies; places {} to {} are open", reply,
+              ticket, first_, first_ + slots_.size() - 1);
   CHECK_GE(ticket, first_);
   CHECK_LT(ticket - first_, slots_.size());
   Slot& slot = slots_[ticket - first_];

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "net/server/connection.h"
 #include "net/server/subscribers.h"
@@ -117,6 +118,7 @@ void Server::SetNodes(std::vector<NodeFacts::Peer> all, std::vector<NodeFacts::P
 
 void Server::SetDown(std::set<NodeId> down) {
   if (down == first_.node.down) return;
+  DECISION(kWholeNode, "takes the nodes {} for down", down);
   OnEachLoop([down](ServerCore& core) {
     core.node.down = down;
     CheckSubscribers(core);
@@ -194,12 +196,14 @@ void Server::OnAccept(std::unique_ptr<Stream> stream) {
     if (least == &first_) return StartConnection(first_, id, std::move(stream));
     return HandOverConnection(*least, id, std::move(stream));
   }
+  DECISION(kWholeNode, "rejects a client: it has {} connections", sockets);
   ++first_.counters.connections_rejected;
   stream->TryWrite("-ERR max number of clients reached\r\n").IgnoreError();
 }
 
 bool Server::Evict(std::optional<LoginBudget::Holder> holder) {
   if (!holder.has_value()) return false;
+  DECISION(kWholeNode, "evicts connection {}, which has not logged in", holder->client);
   ++first_.counters.connections_evicted;
   ServerCore& core = shared_.cores[holder->loop];
   const auto close = [&core, id = holder->client] {
@@ -227,6 +231,7 @@ void Server::ScheduleTick() {
 }
 
 void Server::Drain(Work drained) {
+  DECISION(kWholeNode, "stops accepting clients, and drains its connections");
   first_.executor->Cancel(retry_);
   first_.executor->Cancel(tick_);
   OnEachLoop([now = first_.clock->Now()](ServerCore& core) { core.draining_since = now; });

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
@@ -24,6 +25,8 @@ struct Submission : std::enable_shared_from_this<Submission> {
       return each(index, std::move(result));
     }
     const Result refused{Outcome::kRefused, {}, EntryId(), result.reason, result.for_good};
+    DECISION(kWholeNode, "refuses the last {} parts of a command after a part has ended with {}",
+             requests.size() - next, result);
     each(index, std::move(result));
     while (next < requests.size()) each(next++, refused);
   }
@@ -43,6 +46,9 @@ size_t RequestsAtOnce(const Backend& backend) {
 
 void SubmitAll(Backend& backend, std::vector<Request> requests, EachResultFn each) {
   const size_t at_once = std::min(requests.size(), RequestsAtOnce(backend));
+  DECISION_IF(requests.size() > 1, kWholeNode,
+              "submits {} of {} parts at once; a shard queues at most {}", at_once, requests.size(),
+              backend.queue_max());
   const auto submission = std::make_shared<Submission>();
   submission->backend = &backend;
   submission->requests = std::move(requests);

@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
@@ -54,6 +55,8 @@ Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
   if (auto* error = std::get_if<Reply>(&parsed)) {
     broken = true;
     if (!PLANTED_BUG(kAbortedTransactionRuns)) commands.clear();
+    DECISION(kWholeNode, "marks a transaction as broken, and keeps {} commands: {}",
+             commands.size(), *error);
     return std::move(*error);
   }
   if (!broken) commands.push_back(std::get<Queued>(std::move(parsed)));

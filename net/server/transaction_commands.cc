@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
@@ -62,6 +63,7 @@ struct WatchJoin {
     if (result.outcome != Outcome::kOk) {
       error = OutcomeError(result, backend->QuorumReachable());
     } else if (std::string& content = result.replies.at(0).text; Fits(*transaction, content)) {
+      DECISION(ObjectOfKey(key), "watches key {} from entry {}", key, result.version);
       transaction->watched.push_back({std::move(key), std::move(content), result.version});
     } else {
       error = WatchesTooMuchError();
@@ -77,6 +79,8 @@ OptionalReply Multi(ServerCall& call) {
   Transaction& transaction = call.client.session().transaction;
   if (transaction.open) return Reply::Error("ERR MULTI calls can not be nested");
   transaction.open = true;
+  DECISION(kWholeNode, "opens a transaction of connection {}, with {} commands and {} watched keys",
+           call.client.session().id, transaction.commands.size(), transaction.watched.size());
   return Reply::Ok();
 }
 
@@ -164,6 +168,9 @@ OptionalReply Exec(ServerCall& call) {
   if (!backend->QuorumReachable(*object)) return ClusterDownError();
   if (!PLANTED_BUG(kExecForgetsWatch)) request.unchanged = transaction.watched;
   request.id = id;
+  DECISION(request.object,
+           "executes the transaction {}, and compares {} of {} watched keys (broken: {})", request,
+           request.unchanged.size(), transaction.watched.size(), transaction.broken);
   backend->Submit(
       std::move(request), [core = &call.core, client = &call.client, answer = call.client.Defer(),
                            transaction = std::move(transaction)](Result result) mutable {

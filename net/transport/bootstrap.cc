@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
@@ -11,6 +12,8 @@ std::string Bootstrap::Meet(NodeId node, BootstrapId its) {
   if (!its.is_settled) return {};
   if (!id_.is_settled && MayTakeFrom(node)) Settle(its.number);
   if (!id_.is_settled || its.number == id_.number) return {};
+  DECISION(kWholeNode, "finds that node {} has bootstrap id {}, and itself {}", node, its.number,
+           id_.number);
   if (PLANTED_BUG(kOtherBootstrapAdmitted)) return {};
   return "its data belongs to another cluster with the same name, bootstrapped at another time; "
          "move the data directories of the wrong cluster away";
@@ -42,6 +45,7 @@ bool Bootstrap::HasNone(NodeId node) const {
 
 void Bootstrap::Settle(uint64_t number) {
   id_ = {number, /*is_settled=*/true};
+  DECISION(kWholeNode, "settles on bootstrap id {}", number);
   keep_(id_);
 }
 

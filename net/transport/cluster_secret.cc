@@ -4,6 +4,7 @@
 
 #include "absl/strings/escaping.h"
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
@@ -67,6 +68,8 @@ std::string ClusterSecret::ProofFault(Role prover, const Greetings& greetings,
       if (PLANTED_BUG(kWrongSecretAdmitted)) return {};
     }
   }
+  DECISION(kWholeNode, "finds that none of {} proofs matches one of its {} secrets", proofs.size(),
+           keys.size());
   return "it has a different secret; give all nodes the same file cluster.secret";
 }
 

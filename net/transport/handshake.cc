@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::net {
@@ -79,6 +80,8 @@ std::string HelloFault(const Hello& hello, const Identity& me,
   if (hello.shard != me.shard) {
     return "it is shard " + ToString(hello.shard) + ", expected " + ToString(me.shard);
   }
+  DECISION(kWholeNode, "accepts the hello of node {} of cluster {} for cluster {}", hello.node,
+           hello.cluster, me.cluster);
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/transport/whereabouts.h"
@@ -148,6 +149,8 @@ void Incoming::Welcome(Connection& connection, Hello hello) {
   for (const Connection& other : connections_) {
     if (other.peer == hello.node) older.push_back(other.link);
   }
+  DECISION(kWholeNode, "admits node {} to shard {} (by a proof of the secret: {})", hello.node,
+           me_.shard, connection.challenged.has_value());
   connection.peer = hello.node;
   connection.place = hello.place;
   connection.link->Trust();
@@ -197,10 +200,13 @@ std::string Incoming::TwinFault(const Hello& hello) {
 }
 
 void Incoming::NoteTwin(NodeId node, const Place& connected, const Place& other) {
+  DECISION(kWholeNode, "sees two processes as node {}, at {} and {}", node, connected.host,
+           other.host);
   if (!PLANTED_BUG(kTwinNotReported)) twins_.Note(node, connected, other);
 }
 
 void Incoming::Refuse(Connection& connection, const std::string& fault, const std::string& answer) {
+  DECISION(kWholeNode, "refuses a peer's connection: {}", fault);
   ++stats_->refusals;
   std::shared_ptr<Link> link = connection.link;
   log_->log(faults_.MayWarn(fault) ? spdlog::level::warn : spdlog::level::debug,

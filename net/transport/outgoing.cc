@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/runtime/backoff.h"
 
@@ -37,6 +38,8 @@ void Outgoing::CountIn(std::atomic<uint32_t>* peers_up) {
 
 void Outgoing::Dial() {
   state_ = State::kDialling;
+  DECISION_IF(wait_ < options_.redial_max, kWholeNode, "dials node {} for shard {}", node_,
+              me_.shard);
   timer_ = context_.loop->After(options_.attempt_timeout,
                                 [this] { GiveUp("timed out waiting for an answer"); });
   if (IsNumericAddress(places_.now().host)) {
@@ -115,6 +118,7 @@ void Outgoing::ComeUp() {
   const Hello& hello = greetings_.listener;
   context_.loop->Cancel(timer_);
   state_ = State::kUp;
+  DECISION(kWholeNode, "is connected to node {} for shard {}", node_, me_.shard);
   link_->Trust();
   wait_ = options_.redial_min;
   reasons_logged_.clear();
@@ -134,6 +138,9 @@ void Outgoing::GiveUp(std::string_view reason) {
   state_ = State::kWaiting;
   if (was_up) context_.peers_up->fetch_sub(1, std::memory_order_relaxed);
   const bool is_new = reasons_logged_.emplace(reason).second;
+  DECISION_IF(was_up || is_new, kWholeNode,
+              "gives up its connection to node {} for shard {} (was up: {}): {}", node_, me_.shard,
+              was_up, reason);
   if (was_up || is_new) {
     context_.log->warn("shard {}: node {} at {}:{} is {}: {}; trying again", me_.shard.value(),
                        node_.value(), places_.now().host, port(), was_up ? "down" : "not reachable",

@@ -48,6 +48,23 @@ struct FailureGroup {
   std::string stored;      // the failure file, for `paxsim replay`
   std::string trace;       // the page of the run
   std::string small_size;  // the size of `stored`: "2 fault events, 3 operations ..."
+  // Whether these failures are known and do not make the campaign red (--fail-on new).
+  bool tolerated = false;
+};
+
+// A stored failure that the campaign replayed before its seeds.
+struct StoredRun {
+  std::string path;
+  std::string replay;     // the command that repeats the run
+  std::string signature;  // empty if the run passed
+  std::string what;       // the oracle and its message; empty if the run passed
+  bool ended = true;      // false after a crash or a hang
+  // Whether the file is from the --known directory and fails with the signature that it records.
+  bool known = false;
+  bool tolerated = false;  // as in FailureGroup
+
+  bool failed() const { return !signature.empty(); }
+  bool red() const { return failed() && !tolerated; }
 };
 
 // Runs with a planted bug, which the oracles must find.
@@ -99,6 +116,7 @@ struct Timing {
 
 struct CampaignReport {
   std::string title;    // the requested scenarios, such as "scenarios"
+  std::string commit;   // the commit of the program that ran the campaign; may be empty
   std::string command;  // repeats this campaign
   // Which oracles cannot judge which programs of other builds: "old/paxsim-guest: elements agree".
   std::vector<std::string> unjudged;
@@ -113,6 +131,7 @@ struct CampaignReport {
   ScenarioRow all;            // name "all"
   std::vector<ScenarioRow> scenarios;  // in the campaign's order
   std::vector<FailureGroup> groups;    // by their first seed
+  std::vector<StoredRun> stored_runs;  // by path
   Canaries canaries;
   bool sometimes_counted = false;
   bool sometimes_required = false;      // then the campaign is red if a branch was never reached

@@ -58,6 +58,7 @@ ordered_json Group(const CampaignReport& report, const FailureGroup& group) {
                        {"runs", group.runs.size()},    {"first_seed", nullptr},
                        {"scenarios", scenarios},       {"stored", OrNull(group.stored)},
                        {"trace", OrNull(group.trace)}, {"small_size", OrNull(group.small_size)}};
+  if (group.tolerated) json["tolerated"] = true;
   if (group.runs.empty()) return json;
   json["first_seed"] = group.runs.front().seed;
   if (group.runs.front().failure.has_value()) {
@@ -80,6 +81,10 @@ void AddFailures(const CampaignReport& report, ordered_json* json) {
   for (const FailureGroup& group : report.groups) {
     groups.push_back(Group(report, group));
     for (const RunRecord& run : group.runs) failures.push_back(FailedRun(group, run));
+  }
+  for (const StoredRun& run : report.stored_runs) {
+    (*json)["stored_runs"].push_back(
+        {{"path", run.path}, {"signature", OrNull(run.signature)}, {"tolerated", run.tolerated}});
   }
   (*json)["groups"] = std::move(groups);
   (*json)["failures"] = std::move(failures);
@@ -163,6 +168,7 @@ ordered_json Head(const CampaignReport& report) {
   for (const Trouble trouble : TroublesOf(report)) troubles.push_back(InWords(trouble, report));
   return {{"format", 1},
           {"title", report.title},
+          {"commit", report.commit},
           {"command", report.command},
           {"verdict", Headline(report)},
           {"green", report.green()},

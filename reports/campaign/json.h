@@ -13,6 +13,7 @@ namespace paxosstore::reports {
 //
 //   format           1; counts up if a key changes its meaning
 //   title, command   as they were asked for
+//   commit           the commit of the program that ran the campaign
 //   verdict          "passed", "failed", "canaries not found", "rare branches not reached",
 //                    "events never fired", "incomplete"
 //   green            true for "passed" only

@@ -61,7 +61,7 @@ std::string GroupText(const FailureGroup& group, const std::vector<const RunReco
 void AddGroups(const CampaignReport& report, const std::string& path, Case* result) {
   for (const FailureGroup& group : report.groups) {
     const std::vector<const RunRecord*> runs = Of(group, path);
-    if (runs.empty()) continue;
+    if (runs.empty() || group.tolerated) continue;
     if (result->message.empty()) {
       result->type = FirstLine(group.signature);
       result->message =
@@ -82,15 +82,36 @@ Case ScenarioCase(const CampaignReport& report, size_t index) {
     result.cpu_us = report.timing.scenario_cpu_us[index];
   }
   AddGroups(report, row.path, &result);
-  if (row.failures > 0 || !result.text.empty()) {
+  uint64_t failures = row.failures;
+  for (const FailureGroup& group : report.groups)
+    failures -= group.tolerated ? Of(group, row.path).size() : 0;
+  if (failures > 0 || !result.text.empty()) {
     result.outcome = Case::Outcome::kFailed;
-    result.text =
-        Grouped(row.failures) + " of " + Count(row.runs, "run") + " failed\n" + result.text;
+    result.text = Grouped(failures) + " of " + Count(row.runs, "run") + " failed\n" + result.text;
     if (result.type.empty()) result.type = result.message = FirstLine(result.text);
   } else if (row.runs == 0) {
     result.outcome = Case::Outcome::kSkipped;
     result.message = "no seed fell on it";
   }
+  return result;
+}
+
+Case KnownCase(const FailureGroup& group) {
+  Case result;
+  result.name = "known failure: " + group.signature;
+  result.outcome = Case::Outcome::kSkipped;
+  result.message = Count(group.runs.size(), "run") + "; replay: " + group.runs.front().replay;
+  return result;
+}
+
+Case StoredCase(const StoredRun& run) {
+  Case result;
+  result.name = "stored failure: " + run.path;
+  if (!run.failed()) return result;
+  result.outcome = run.tolerated ? Case::Outcome::kSkipped : Case::Outcome::kFailed;
+  result.type = run.signature;
+  result.message = (run.tolerated ? "known failure: " : "") + FirstLine(run.what);
+  result.text = run.what + "\n  replay: " + run.replay + "\n";
   return result;
 }
 
@@ -113,6 +134,10 @@ Case DemandCase(const CampaignReport& report, const std::string& name, Trouble t
 std::vector<Case> Cases(const CampaignReport& report) {
   std::vector<Case> cases;
   for (size_t i = 0; i < report.scenarios.size(); ++i) cases.push_back(ScenarioCase(report, i));
+  for (const FailureGroup& group : report.groups) {
+    if (group.tolerated) cases.push_back(KnownCase(group));
+  }
+  for (const StoredRun& run : report.stored_runs) cases.push_back(StoredCase(run));
   const bool none = report.all.runs == 0;
   cases.push_back(
       DemandCase(report, "all runs are there",
@@ -150,6 +175,8 @@ std::string JUnitXml(const CampaignReport& report) {
   for (const Case& result : cases) rows.push_back(CaseData(result));
   return Render(kJUnitTemplate.text,
                 {{"title", FirstLine(report.title)},
+                 {"commit", report.commit},
+                 {"has_commit", !report.commit.empty()},
                  {"tests", cases.size()},
                  {"failures", std::ranges::count(cases, Case::Outcome::kFailed, &Case::outcome)},
                  {"skipped", std::ranges::count(cases, Case::Outcome::kSkipped, &Case::outcome)},

@@ -11,7 +11,8 @@ namespace paxosstore::reports {
 // One suite in the form that all readers support. It has a test case for each scenario, skipped if
 // the scenario had no run. Then come "all runs are there", and if it applies "all shards are
 // there", "canaries are found", "every rare branch is reached". A case has at most one failure. It
-// lists each signature with its seeds and the command that repeats the first one.
+// lists each signature with its seeds and the command that repeats the first one. Each stored
+// failure is a case too. A tolerated signature is a skipped case, and does not fail its scenario.
 std::string JUnitXml(const CampaignReport& report);
 
 }  // namespace paxosstore::reports

@@ -7,6 +7,7 @@
 #include "absl/strings/str_format.h"
 #include "reports/campaign/outputs.h"
 #include "sim/campaign/campaign.h"
+#include "sim/shrink/signature.h"
 
 namespace paxosstore::paxsim {
 
@@ -29,22 +30,35 @@ absl::StatusOr<KnownFailures> KnownFailures::Load(const std::string& folder) {
       return absl::InvalidArgumentError(path + ": groups: a group has no signature");
     known.signatures_.insert(signature->get<std::string>());
   }
+  for (const nlohmann::json& run : json.value("stored_runs", nlohmann::json::array())) {
+    if (run.contains("signature") && run["signature"].is_string())
+      known.signatures_.insert(run["signature"].get<std::string>());
+  }
   return known;
 }
 
-bool KnownFailures::AnyNew(const reports::CampaignReport& report) const {
-  return std::ranges::any_of(report.groups, [this](const reports::FailureGroup& group) {
-    // Signatures cannot distinguish one crash or hang from another, so these always count as new.
-    return !signatures_.contains(group.signature) || !HasEnded(*group.runs.front().failure);
-  });
+bool KnownFailures::Has(const sim::Failure& failure) const {
+  // Signatures cannot distinguish one crash or hang from another.
+  return HasEnded(failure) && signatures_.contains(sim::SignatureOf(failure));
+}
+
+void KnownFailures::Tolerate(reports::CampaignReport* report) const {
+  for (reports::FailureGroup& group : report->groups)
+    group.tolerated = Has(*group.runs.front().failure);
+  for (reports::StoredRun& run : report->stored_runs)
+    run.tolerated = run.ended && (run.known || signatures_.contains(run.signature));
 }
 
 std::string KnownFailures::Compare(const reports::CampaignReport& report) const {
   std::set<std::string> gone = signatures_;
   std::string text;
   for (const reports::FailureGroup& group : report.groups) {
-    text += absl::StrFormat("  %s: %s\n", gone.erase(group.signature) > 0 ? "known" : "new  ",
+    gone.erase(group.signature);
+    text += absl::StrFormat("  %s: %s\n", Has(*group.runs.front().failure) ? "known" : "new  ",
                             group.signature);
+  }
+  for (const reports::StoredRun& run : report.stored_runs) {
+    if (gone.erase(run.signature) > 0) text += "  known: " + run.signature + "\n";
   }
   for (const std::string& signature : gone) text += "  gone : " + signature + "\n";
   return "compared with " + folder_ + (text.empty() ? ": no failure in either\n" : ":\n" + text);

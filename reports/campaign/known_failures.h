@@ -15,9 +15,11 @@ class KnownFailures {
   // Loads the failures of the campaign whose --out folder is `folder`. An error names the file.
   [[nodiscard]] static absl::StatusOr<KnownFailures> Load(const std::string& folder);
 
-  // Returns whether `report` has a failure whose signature the earlier campaign did not have.
-  // Crashes and hangs always count as new.
-  bool AnyNew(const reports::CampaignReport& report) const;
+  // Returns whether the earlier campaign had the signature of `failure`. Crashes and hangs always
+  // count as new.
+  bool Has(const sim::Failure& failure) const;
+  // Marks the known failures of `*report` as tolerated, so that they do not make it red.
+  void Tolerate(reports::CampaignReport* report) const;
   // Returns one line for each signature, which marks it as new, known, or gone.
   std::string Compare(const reports::CampaignReport& report) const;
 

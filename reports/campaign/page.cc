@@ -77,6 +77,8 @@ TemplateData HeaderSection(const CampaignReport& report) {
   return {{"style", good ? "good" : (bad ? "bad" : "unsure")},
           {"sign", good ? "✓" : (bad ? "✗" : "?")},
           {"title", report.title},
+          {"commit", report.commit},
+          {"has_commit", !report.commit.empty()},
           {"headline", Headline(report)},
           {"paragraphs", paragraphs}};
 }
@@ -170,6 +172,7 @@ TemplateData FailureGroupData(const CampaignReport& report, size_t index) {
   return {{"number", index + 1},
           {"open", index < kOpenGroups},
           {"signature", group.signature},
+          {"tolerated", group.tolerated},
           {"count", Grouped(runs)},
           {"runs", Count(runs, "run")},
           {"share", report.all.runs >= runs ? OneIn(Fraction(runs, report.all.runs)) : ""},

@@ -58,6 +58,7 @@ double ChanceOfAtMost(uint64_t found, const std::vector<uint64_t>& permille) {
 
 ReportBuilder::ReportBuilder(CampaignHeader header) : header_(std::move(header)) {
   report_.title = header_.title;
+  report_.commit = header_.commit;
   report_.command = header_.command;
   report_.unjudged = header_.unjudged;
   report_.first_seed = header_.first_seed;

@@ -70,7 +70,10 @@ std::string Unjudged(const CampaignReport& report) {
 std::string KnownLines(const CampaignReport& report) {
   std::string text;
   for (const KnownFailureRow& row : report.known_failures) text += Shown(InWords(row)) + "\n";
-  return text;
+  if (report.stored_runs.empty()) return text;
+  return text + absl::StrFormat("stored failures: %d replayed, %d failed\n",
+                                report.stored_runs.size(),
+                                std::ranges::count_if(report.stored_runs, &StoredRun::failed));
 }
 
 std::string File(const char* name, const std::string& path) {
@@ -114,7 +117,7 @@ std::string CampaignTable(const CampaignReport& report) {
 }
 
 std::string CampaignText(const CampaignReport& report, const CampaignFiles& files) {
-  return Branches(report, files) + CanariesLine(report.canaries) +
+  return File("commit", report.commit) + Branches(report, files) + CanariesLine(report.canaries) +
          absl::StrFormat("hash of all traces %016x\n", report.trace_hash) + Groups(report, files) +
          KnownLines(report) + Unjudged(report) + Verdict(report) + File("page", files.page) +
          File("JUnit", files.junit) + File("JSON", files.json);

@@ -1,5 +1,7 @@
 #include "reports/campaign/verdict.h"
 
+#include <algorithm>
+
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
 #include "reports/campaign/derived.h"
@@ -27,10 +29,27 @@ std::vector<std::string> NeverFired(const CampaignReport& report, bool judged) {
   return events;
 }
 
+uint64_t ToleratedRuns(const CampaignReport& report) {
+  uint64_t runs = 0;
+  for (const FailureGroup& group : report.groups) runs += group.tolerated ? group.runs.size() : 0;
+  return runs;
+}
+
+std::string StoredFailuresInWords(const CampaignReport& report) {
+  std::vector<std::string> paths;
+  for (const StoredRun& run : report.stored_runs) {
+    if (run.red()) paths.push_back(run.path);
+  }
+  return Count(paths.size(), "stored failure") + " happened again: " + absl::StrJoin(paths, ", ") +
+         ".";
+}
+
 std::string Failures(const CampaignReport& report) {
   std::string text = Grouped(report.all.failures) + " of " + Count(report.all.runs, "run") +
                      " failed, in " + Count(FailingScenarios(report), "scenario");
   if (report.groups.size() > 1) text += ", in " + Count(report.groups.size(), "way");
+  if (const uint64_t known = ToleratedRuns(report); known > 0)
+    text += "; " + Grouped(known) + " of them in a known way";
   return text + ".";
 }
 
@@ -66,7 +85,11 @@ std::string RunsMissing(const CampaignReport& report) {
 
 std::vector<Trouble> TroublesOf(const CampaignReport& report) {
   std::vector<Trouble> troubles;
-  if (report.all.failures > 0 || !report.groups.empty()) troubles.push_back(Trouble::kFailures);
+  if (report.all.failures > ToleratedRuns(report) ||
+      !std::ranges::all_of(report.groups, &FailureGroup::tolerated))
+    troubles.push_back(Trouble::kFailures);
+  if (std::ranges::any_of(report.stored_runs, &StoredRun::red))
+    troubles.push_back(Trouble::kStoredFailures);
   if (report.canaries.too_few) troubles.push_back(Trouble::kCanariesNotFound);
   if (report.sometimes_required && !NeverReached(report).empty()) {
     troubles.push_back(Trouble::kNeverReached);
@@ -83,6 +106,7 @@ std::string Headline(const CampaignReport& report) {
   if (troubles.empty()) return "passed";
   switch (troubles.front()) {
     case Trouble::kFailures:
+    case Trouble::kStoredFailures:
       return "failed";
     case Trouble::kCanariesNotFound:
       return "canaries not found";
@@ -102,12 +126,14 @@ std::string InWords(Trouble trouble, const CampaignReport& report) {
   switch (trouble) {
     case Trouble::kFailures:
       return Failures(report);
+    case Trouble::kStoredFailures:
+      return StoredFailuresInWords(report);
     case Trouble::kCanariesNotFound:
       return CanariesNotFound(report.canaries);
     case Trouble::kNeverReached:
       return NeverReachedInWords(report);
     case Trouble::kNeverFired:
-      return "A `when` never fired, so its scenario does not test what it says: " +
+      return "A condition never fired, so its scenario does not test what it says: " +
              absl::StrJoin(NeverFired(report, true), "; ") + ".";
     case Trouble::kShardsMissing:
       return ShardsMissing(report);
@@ -125,6 +151,10 @@ std::string InWords(const KnownFailureRow& known) {
 }
 
 std::string PassedInWords(const CampaignReport& report) {
+  if (const uint64_t known = ToleratedRuns(report); known > 0) {
+    return "No failure is new; " + Grouped(known) + " of " + Count(report.all.runs, "run") +
+           " failed in a known way.";
+  }
   std::string text = report.all.runs == 1 ? "The one run passed"
                                           : "All " + Count(report.all.runs, "run") + " passed";
   if (report.all.allowed_failures > 0) {
@@ -151,7 +181,7 @@ std::vector<std::string> CaveatsOf(const CampaignReport& report) {
   }
   if (const std::vector<std::string> events = NeverFired(report, false); !events.empty()) {
     caveats.push_back(
-        "A `when` did not fire, but there were too few runs to tell whether it can: " +
+        "A condition did not fire, but there were too few runs to tell whether it can: " +
         absl::StrJoin(events, "; ") + ".");
   }
   return caveats;

@@ -12,6 +12,7 @@ namespace paxosstore::reports {
 
 enum class Trouble : uint8_t {
   kFailures,
+  kStoredFailures,
   kCanariesNotFound,
   kNeverReached,  // only if it was required
   kNeverFired,    // The `when` of an event fired in no run of its scenario.

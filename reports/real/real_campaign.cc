@@ -63,7 +63,7 @@ void RealCampaign::AddWaits(const std::vector<reports::WaitRow>& waits) {
   }
 }
 
-absl::Status RealCampaign::Write(const std::string& folder) const {
+absl::Status RealCampaign::Write(const std::string& folder, const std::string& commit) const {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) return absl::UnavailableError(folder + ": cannot be created: " + error.message());
@@ -71,6 +71,7 @@ absl::Status RealCampaign::Write(const std::string& folder) const {
   builder.AddShard(1, wall_ms_);
   reports::CampaignReport report = builder.Finish();
   report.waits = waits_;
+  report.commit = commit;
   return WriteOutputs(report, folder);
 }
 

@@ -22,8 +22,8 @@ class RealCampaign {
   // Adds a run. `replay` is the command line that repeats it.
   void Add(const real::RealReport& report, const std::string& replay);
 
-  // Writes report.html, junit.xml and summary.json.
-  [[nodiscard]] absl::Status Write(const std::string& folder) const;
+  // Writes report.html, junit.xml and summary.json. They name `commit` as that of the program.
+  [[nodiscard]] absl::Status Write(const std::string& folder, const std::string& commit) const;
 
  private:
   void AddWaits(const std::vector<reports::WaitRow>& waits);

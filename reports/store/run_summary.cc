@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_format.h"
 #include "reports/text_summary.h"
+#include "sim/store/oracles/names.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/subject/store_case.h"
 
@@ -22,7 +23,9 @@ CountedWords BuggifyList(const sim::Counts& fired) {
 
 std::string FaultList(const sim::Counts& faults) {
   std::string text;
-  for (const sim::FaultKind& kind : sim::kStoreFaultKinds) {
+  std::vector kinds(std::begin(sim::kStoreFaultKinds), std::end(sim::kStoreFaultKinds));
+  kinds.push_back(sim::faults::kCutClients);
+  for (const sim::FaultKind& kind : kinds) {
     const uint64_t count = sim::CountOf(faults, kind.name());
     if (count == 0 || !sim::Injects(kind)) continue;
     text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + std::string(kind.name());
@@ -102,6 +105,10 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
   for (const auto& [name, count] : report.completed) completed.emplace_back(count, name);
   text += NonZero("completed", completed);
   text += NonZero("buggify", BuggifyList(report.buggify));
+  if (report.failure.has_value()) {
+    const std::string promise(sim::PromiseOf(report.failure->oracle));
+    if (!promise.empty()) text += "  violated  " + promise + "\n";
+  }
   return text + OutcomeText(sim::ResultOf(report), report.seed, replay);
 }
 

@@ -8,6 +8,7 @@
 #include "reports/trace/trace_json.h"
 #include "reports/trace/trace_words.h"
 #include "reports/units.h"
+#include "sim/trace/trace_lines.h"
 
 namespace paxosstore::reports {
 
@@ -37,21 +38,74 @@ TemplateData FailureData(const sim::TracedFailure& failed) {
           {"notes", notes}};
 }
 
+std::string InMilliseconds(Instant time) {
+  const auto us = static_cast<uint64_t>(time.ns / 1000);
+  return absl::StrFormat("%s.%03d", Grouped(us / 1000), us % 1000);
+}
+
+TemplateData MomentData(sim::Moment at) {
+  return {{"ms", InMilliseconds(at.time)}, {"event", at.event}};
+}
+
+TemplateData StepData(const sim::Trace& trace, const std::optional<sim::WhyResult::Step>& step) {
+  if (!step.has_value()) return nullptr;
+  TemplateData data = MomentData(step->at);
+  data["text"] = sim::MachineName(trace, step->node) + " " + step->text;
+  data["source"] = step->source;
+  return data;
+}
+
+TemplateData WhyData(const sim::Trace& trace) {
+  const sim::WhyResult& why = *trace.why;
+  TemplateData points, needs, rows, suspects;
+  for (const auto& point : why.points)
+    points.push_back(
+        {{"after", MomentData(point.after)}, {"failed", point.failed}, {"runs", point.runs}});
+  for (const auto& need : why.needs)
+    needs.push_back({{"ms", InMilliseconds(need.at)},
+                     {"text", need.text},
+                     {"failed", need.failed},
+                     {"runs", need.runs}});
+  for (const auto& row : why.rows) {
+    rows.push_back({{"failing", StepData(trace, row.failing)},
+                    {"passing", StepData(trace, row.passing)},
+                    {"first", rows.size() == why.first_difference},
+                    {"class", rows.size() < why.first_difference ? "same" : "differs"}});
+  }
+  for (const auto& one : why.suspects)
+    suspects.push_back(
+        {{"step", StepData(trace, one.step)}, {"failing", one.failing}, {"passing", one.passing}});
+  return {{"runs", why.runs},
+          {"failing_runs", why.failing_runs},
+          {"passing_runs", why.passing_runs},
+          {"finished", why.finished},
+          {"inevitable", why.inevitable.has_value() ? MomentData(*why.inevitable) : TemplateData()},
+          {"points", points},
+          {"needs", needs},
+          {"needless", why.needless},
+          {"change", why.change},
+          {"rows", rows},
+          {"suspects", suspects},
+          {"has_suspects", !suspects.empty()}};
+}
+
 }  // namespace
 
 std::string TracePage(const sim::Trace& trace) {
   const bool failed = trace.failure.has_value();
   const sim::Moment& end = failed ? trace.failure->failure.moment : trace.end;
-  const auto us = static_cast<uint64_t>(end.time.ns / 1000);
   const std::string body =
       Render(kTraceBody.text, {{"failure", failed ? FailureData(*trace.failure) : TemplateData()},
                                {"scenario", trace.scenario},
                                {"seed", trace.seed},
                                {"nodes", Count(trace.nodes, "node")},
                                {"clients", Count(trace.clients, "client")},
-                               {"ms", absl::StrFormat("%s.%03d", Grouped(us / 1000), us % 1000)},
+                               {"ms", InMilliseconds(end.time)},
                                {"event", Grouped(end.event)},
                                {"replay", trace.replay},
+                               {"commit", trace.commit},
+                               {"why", trace.why.has_value() ? WhyData(trace) : TemplateData()},
+                               {"decided", !trace.decisions.empty()},
                                {"objects", !trace.objects.empty()},
                                {"paxos", HasPaxosState(trace)},
                                {"noted", !trace.notes.empty()},

@@ -69,7 +69,7 @@ void Drawing::NameTracks() {
   events_.NameProcess(1, "cluster");
   const bool paxos = HasPaxosState(trace_);
   const bool messages = !trace_.messages.empty();
-  const bool notes = !trace_.notes.empty();
+  const bool notes = !trace_.notes.empty() || !trace_.decisions.empty();
   const bool attempts = HasAttempts(trace_);
   events_.NameThread(Cluster(kFaults), "faults");
   events_.NameThread(Cluster(kLinks), "blocked links");
@@ -155,10 +155,18 @@ void Drawing::DrawStates() {
 }
 
 void Drawing::DrawNotes() {
+  const auto has_track = [this](NodeId node) {
+    return node != NodeId() && node.value() <= trace_.nodes;
+  };
+  for (const sim::TracedDecision& decision : trace_.decisions) {
+    if (!has_track(decision.node)) continue;
+    events_.Moment(Of(decision.node, kRemarks), decision.text, decision.at.time,
+                   {{"object", ObjectName(trace_, decision.object)}, {"source", decision.source}});
+  }
   const std::vector<std::optional<sim::Moment>> ends = NoteEnds(trace_);
   for (size_t i = 0; i < ends.size(); ++i) {
     const sim::TracedNote& note = trace_.notes[i];
-    if (note.text.empty()) continue;
+    if (note.text.empty() || !has_track(note.node)) continue;
     events_.Slice(Of(note.node, note.is_state ? kState : kRemarks), note.text, note.at.time,
                   EndOr(ends[i]), {});
   }

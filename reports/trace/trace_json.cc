@@ -1,5 +1,6 @@
 #include "reports/trace/trace_json.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "reports/render.h"
 #include "reports/trace/note_ends.h"
 #include "reports/trace/trace_words.h"
+#include "sim/trace/story.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -150,20 +152,73 @@ json States(const std::vector<sim::TracedState>& rows, Texts& texts) {
   return list;
 }
 
-json Notes(const sim::Trace& trace, Texts& texts) {
-  struct Span {
+// The page has one list for notes and decisions. `lines` is NotesAndDecisions(trace).
+json Notes(const sim::Trace& trace, const std::vector<sim::TraceLine>& lines, Texts& texts) {
+  struct Row {
     sim::Moment began;
     std::optional<sim::Moment> ended;
+    std::string_view text, source;
+    bool is_state = false;
+    sim::Topic topic = sim::Topic::kGeneral;
   };
-  std::vector<Span> spans;
-  for (const auto& end : NoteEnds(trace)) spans.push_back({trace.notes[spans.size()].at, end});
-  using N = sim::TracedNote;
-  json list = MomentsOf(spans, &Span::began);
-  AddEnds(list, spans, &Span::began);
-  list["node"] = ColumnOf(trace.notes, [](const N& n) { return n.node.value(); });
-  list["isState"] = ColumnOf(trace.notes, [](const N& n) { return n.is_state; });
-  list["text"] = ColumnOf(trace.notes, [&](const N& n) { return texts.Add(n.text); });
+  const std::vector<std::optional<sim::Moment>> ends = NoteEnds(trace);
+  std::vector<Row> rows;
+  using L = sim::TraceLine;
+  for (const L& line : lines) {
+    if (line.list == L::List::kDecisions) {
+      const sim::TracedDecision& decision = trace.decisions[line.row];
+      rows.push_back({line.at, line.at, decision.text, decision.source});
+    } else {
+      const sim::TracedNote& note = trace.notes[line.row];
+      rows.push_back({line.at, ends[line.row], note.text, "", note.is_state, note.topic});
+    }
+  }
+  json list = MomentsOf(rows, &Row::began);
+  AddEnds(list, rows, &Row::began);
+  list["node"] = ColumnOf(lines, [](const L& l) { return l.node.value(); });
+  list["object"] = ColumnOf(lines, [](const L& l) { return IndexOf(l.object); });
+  list["isState"] = ColumnOf(rows, [](const Row& r) { return r.is_state; });
+  list["topic"] = ColumnOf(rows, [](const Row& r) { return r.topic; });
+  list["text"] = ColumnOf(rows, [&](const Row& r) { return texts.Add(r.text); });
+  list["source"] = ColumnOf(rows, [&](const Row& r) { return texts.Add(r.source); });
+  // This is the length of the timer that began the event, or 0.
+  list["timer"] = ColumnOf(lines, [&](const L& l) {
+    return (l.at.time - sim::TimerSetAt(trace, l.at.event).value_or(l.at).time).ns;
+  });
   return list;
+}
+
+// Returns for each event how many events earlier its cause ran.
+Column CauseDistances(const sim::Trace& trace) {
+  return ColumnOf(trace.events, [event = uint64_t{0}](const sim::EventRecord& record) mutable {
+    return event++ - record.cause;
+  });
+}
+
+// Refers to each line of the story by the name of its kind in script/data.js, and by its row.
+json StoryJson(const sim::Trace& trace, const std::vector<sim::TraceLine>& notes) {
+  if (!trace.failure.has_value()) return nullptr;
+  constexpr size_t kLinesMax = 80;
+  const sim::Story story = sim::SelectStory(trace, kLinesMax);
+  const auto refer = [&notes](const sim::TraceLine& line) -> json {
+    constexpr const char* kKinds[] = {"fault", "node",  "operation", "note",  "note",
+                                      "sync",  "state", "message",   "chosen"};
+    const auto note = std::ranges::find_if(notes, [&line](const sim::TraceLine& one) {
+      return one.list == line.list && one.row == line.row;
+    });
+    return {{"kind", kKinds[static_cast<size_t>(line.list)]},
+            {"i", note == notes.end() ? line.row : static_cast<size_t>(note - notes.begin())}};
+  };
+  json lines = json::array(), stall;
+  for (const sim::StoryLine& line : story.lines) lines.push_back(refer(line));
+  if (story.focus.stall.has_value()) {
+    stall = refer(story.focus.stall->last_progress);
+    stall["operation"] = story.focus.stall->operation;
+  }
+  return {{"lines", lines},
+          {"leftOut", story.left_out},
+          {"end", story.focus.end.time.ns},
+          {"stall", stall}};
 }
 
 json Chosen(const std::vector<sim::TracedChosen>& rows, Texts& texts) {
@@ -250,7 +305,13 @@ std::string TraceJson(const sim::Trace& trace) {
   page["faults"] = Faults(trace.faults, texts);
   page["syncs"] = Syncs(trace.syncs);
   page["states"] = States(trace.states, texts);
-  page["notes"] = Notes(trace, texts);
+  const std::vector<sim::TraceLine> notes = sim::NotesAndDecisions(trace);
+  page["notes"] = Notes(trace, notes, texts);
+  page["story"] = StoryJson(trace, notes);
+  page["causes"] = CauseDistances(trace);
+  page["machines"] =
+      ColumnOf(trace.machines, [&](const std::string& name) { return texts.Add(name); });
+  page["zones"] = ColumnOf(trace.zones, [&](const std::string& name) { return texts.Add(name); });
   page["chosen"] = Chosen(trace.chosen, texts);
   page["values"] = Values(trace.values, texts);
   page["operations"] = Operations(trace.operations, texts);

@@ -8,6 +8,8 @@ inline constexpr int kPassed = 0;
 inline constexpr int kFailureFound = 1;
 inline constexpr int kBadUsage = 2;   // The arguments or a file are invalid.
 inline constexpr int kUndecided = 3;  // `paxsim check` could not decide linearizability.
+// This build cannot run the stored failure. `git bisect run` skips a commit with this code.
+inline constexpr int kCannotRun = 125;
 
 }  // namespace paxosstore::paxsim
 

@@ -46,6 +46,7 @@ struct CampaignHeader {
   // Notes on which oracles cannot check which nodes, because these run another binary.
   std::vector<std::string> unjudged;
   std::string title;
+  std::string commit;  // the commit that the program was built from
   std::string command;
   bool require_sometimes = false;
 };

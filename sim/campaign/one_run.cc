@@ -96,6 +96,7 @@ sim::RunRecord RecordOf(const sim::RunResult& result, uint64_t seed, const std::
   run.not_done = result.not_done;
   run.counters = result.counters;
   run.latencies = result.latencies;
+  run.performance = result.performance;
   run.faults = result.faults;
   run.conditions = result.conditions;
   run.sometimes = result.sometimes;

@@ -38,6 +38,22 @@ std::map<std::string, sim::Latencies> LatenciesFrom(const Json& json) {
   return all;
 }
 
+// Encodes the fields in the order of their declaration. Times are in nanoseconds.
+Json PerformanceJson(const sim::Performance& all) {
+  const sim::LatencySummary& latency = all.latency;
+  return {all.messages,   all.message_bytes, all.syncs,      all.disk_bytes,        latency.p50.ns,
+          latency.p90.ns, latency.p99.ns,    latency.max.ns, latency.longest_gap.ns};
+}
+
+sim::Performance PerformanceFrom(const Json& json) {
+  const auto time = [&json](size_t i) { return Nanoseconds(json.at(i)); };
+  return {json.at(0),
+          json.at(1),
+          json.at(2),
+          json.at(3),
+          {time(4), time(5), time(6), time(7), time(8)}};
+}
+
 // Each entry of a list is encoded as an array of its fields.
 Json CatalogueJson(const sim::Catalogue& catalogue) {
   Json kinds = Json::array(), branches = kinds, counters = kinds, bugs = kinds;
@@ -144,6 +160,7 @@ sim::RunRecord RunFrom(const Json& json) {
   run.faults = CountsFrom(json, "faults");
   run.sometimes = CountsFrom(json, "sometimes");
   run.latencies = LatenciesFrom(json.value("latencies", Json::object()));
+  if (json.contains("performance")) run.performance = PerformanceFrom(json["performance"]);
   run.rerun = json.value("rerun", false);
   run.conditions = json.value("conditions", run.conditions);
   return run;
@@ -152,6 +169,7 @@ sim::RunRecord RunFrom(const Json& json) {
 CampaignHeader HeaderFrom(const Json& json) {
   CampaignHeader header;
   header.build = json.at("build");
+  header.commit = json.value("commit", "");
   for (const Json& scenario : json.at("scenarios")) {
     header.scenarios.push_back({scenario.at("path"), scenario.at("digest"), scenario.at("name")});
   }
@@ -195,6 +213,7 @@ std::string HeaderLine(const CampaignHeader& header) {
   Json json = {{"title", header.title},
                {"command", header.command},
                {"build", header.build},
+               {"commit", header.commit},
                {"first_seed", header.first_seed},
                {"rerun_one_in", header.rerun_one_in},
                {"canary_one_in", header.canary_one_in},
@@ -230,6 +249,7 @@ std::string RunLine(const sim::RunRecord& run) {
   json["not_done"] = run.not_done;
   json["counters"] = CountsJson(run.counters);
   json["latencies"] = LatenciesJson(run.latencies);
+  if (run.performance.has_value()) json["performance"] = PerformanceJson(*run.performance);
   json["rerun"] = run.rerun;
   if (!run.conditions.empty()) json["conditions"] = run.conditions;
   json["faults"] = CountsJson(run.faults);

@@ -10,6 +10,7 @@
 #include "sim/kernel/counts.h"
 #include "sim/kernel/judge.h"
 #include "sim/run/latencies.h"
+#include "sim/run/performance.h"
 
 namespace paxosstore::sim {
 
@@ -46,6 +47,8 @@ struct RunRecord {
   // Maps the description of each fixed fault that has a trigger (Fault::when) to whether it was
   // triggered.
   std::map<std::string, bool> conditions = {};
+  // The costs and latencies; nullopt if the process died, or if an older build wrote the record.
+  std::optional<Performance> performance = {};
 };
 
 }  // namespace paxosstore::sim

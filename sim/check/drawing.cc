@@ -39,7 +39,11 @@ std::string DrawTimeLine(const Evidence& evidence) {
   const size_t right = columns.count * width + kOpenEnd - 1;
   size_t who_width = 0, what_width = 0;
   for (const Bar& bar : bars) who_width = std::max(who_width, ShownLength(bar.who, kWhoMax));
-  const size_t taken = right + 1 + who_width + kGaps;
+  size_t lines_width = 0;
+  for (const Bar& bar : bars) {
+    if (!bar.lines.empty()) lines_width = std::max(lines_width, bar.lines.size() + 2);
+  }
+  const size_t taken = right + 1 + lines_width + who_width + kGaps;
   const size_t what_max = std::clamp<size_t>(kWidth - std::min(taken, kWidth), 12, kWhatMax);
   for (const Bar& bar : bars) what_width = std::max(what_width, ShownLength(bar.what, what_max));
 
@@ -48,11 +52,20 @@ std::string DrawTimeLine(const Evidence& evidence) {
     drawing += "  before: " + Shortened(evidence.before, kWidth - 10) + "\n";
   }
   for (size_t i = 0; i < bars.size(); ++i) {
-    drawing += "  " + Padded(bars[i].who, kWhoMax, who_width) + "  " +
+    drawing += "  " + Padded(bars[i].lines, kWidth, lines_width) +
+               Padded(bars[i].who, kWhoMax, who_width) + "  " +
                Padded(bars[i].what, what_max, what_width) + "  " +
                BarText(columns.of[i], width, right) + "\n";
   }
-  return drawing;
+  if (!evidence.culprit.has_value()) return drawing;
+  return drawing + "  expected: " + evidence.legal +
+         "\n  seen:     " + ToString(*evidence.culprit) + "\n";
+}
+
+std::string ToString(const Bar& bar) {
+  constexpr size_t kLengthMax = 400;
+  return Shortened(bar.what, kLengthMax) + " (client " + Shortened(bar.who, kWhoMax) +
+         (bar.lines.empty() ? "" : ", " + bar.lines) + ")";
 }
 
 std::string DrawTimeLine(const std::vector<RegisterOperation>& operations, const Values& values) {

@@ -3,6 +3,7 @@
 #ifndef PAXOSSTORE_SIM_CHECK_EVIDENCE_H_
 #define PAXOSSTORE_SIM_CHECK_EVIDENCE_H_
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,8 @@ struct Bar {
   std::string who;   // the client or process that issued the operation
   std::string what;  // the operation and its result, such as "write 3" or "read: 7"
   Span span;
+  // Where the operation is in its file, such as "lines 3, 7"; empty if there is no file.
+  std::string lines = {};
 };
 
 struct Evidence {
@@ -25,6 +28,10 @@ struct Evidence {
   std::string before;
   // The operations that show the violation, in the order of their starts.
   std::vector<Bar> guilty;
+  // The operation up to whose end no order explains the history, if the search has found it.
+  std::optional<Bar> culprit = {};
+  // The answers that would have been legal for `culprit` (legal_answers.h).
+  std::string legal = {};
 };
 
 }  // namespace paxosstore::sim

@@ -101,6 +101,17 @@ RegisterEvidence FindEvidence(const std::vector<RegisterOperation>& operations, 
       explains ? Resolved(operations, part) : std::move(quick.guilty), {}, std::move(quick.why)};
 }
 
+LegalAnswers FindLegalAnswers(const std::vector<RegisterOperation>& operations, Values* values,
+                              uint32_t culprit) {
+  RegisterSteps steps(operations, values);
+  const RegisterOperation& operation = operations[culprit];
+  return FindLegalAnswers(steps, culprit, [&](ValueId held) -> SpecifiedStep {
+    if (operation.verb == RegisterVerb::kRead) return {values->Shown(held), held};
+    if (held == operation.expected) return {"ok", operation.argument};
+    return {"refused", held};
+  });
+}
+
 Evidence InWords(const RegisterEvidence& evidence, const Values& values) {
   std::string before;
   for (const ValueId value : evidence.before) {

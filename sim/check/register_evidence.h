@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/check/evidence.h"
+#include "sim/check/legal_answers.h"
 #include "sim/check/register_history.h"
 
 namespace paxosstore::sim {
@@ -28,6 +29,12 @@ struct RegisterEvidence {
 // which no operation can be removed. The result is empty if the search `budget` runs out first.
 RegisterEvidence FindEvidence(const std::vector<RegisterOperation>& operations, Values* values,
                               uint64_t budget);
+
+// Returns the answers that would have been legal for `operations[culprit]`: values for a read, and
+// "ok" or "refused" for a compare-and-set. REQUIRES: the operation is one of these two, and was
+// answered.
+LegalAnswers FindLegalAnswers(const std::vector<RegisterOperation>& operations, Values* values,
+                              uint32_t culprit);
 
 // Converts the evidence to texts that can be drawn.
 Evidence InWords(const RegisterEvidence& evidence, const Values& values);

@@ -44,6 +44,9 @@ struct RegisterOperation {
   ValueId seen = kAbsent;      // the value that an answered kRead returned
   bool refused = false;        // whether an answered kCas failed because it found another value
   Span span;
+  // The byte offsets of the invocation and of the answer in the file that the history was read
+  // from.
+  size_t start_offset = 0, end_offset = 0;
 };
 
 struct RegisterHistory {

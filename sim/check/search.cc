@@ -11,6 +11,10 @@ namespace {
 
 constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep, in situations
 
+thread_local std::function<bool()> stop_searches;
+
+bool IsSearchInterrupted() { return stop_searches && stop_searches(); }
+
 struct SearchEvent {
   uint64_t number;
   uint32_t index;  // the index of the operation
@@ -314,7 +318,7 @@ bool Search::End(uint32_t index) {
     if (!CanStillMake(from, wanted)) continue;
     --budget_;
     Continue(from, detours.idle[i], slot, &detours, &kept);
-    if (steps_.IsFull()) budget_ = 0;
+    if (steps_.IsFull() || IsSearchInterrupted()) budget_ = 0;
   }
   Close(slot);
   standings_ = kept.Take();
@@ -389,6 +393,10 @@ SweepResult Search::Run() {
 
 }  // namespace
 
+SearchInterrupt::SearchInterrupt(std::function<bool()> stop) { stop_searches = std::move(stop); }
+
+SearchInterrupt::~SearchInterrupt() { stop_searches = nullptr; }
+
 std::string_view ToString(Shortage shortage) {
   switch (shortage) {
     case Shortage::kMemory:
@@ -434,7 +442,7 @@ SearchResult SearchLinearization(Steps& steps, uint64_t budget) {
     };
     if (steps.IsFull()) return undecided(Shortage::kMemory);
     if (!stopped && !sweep.too_narrow) return undecided(Shortage::kSlots);
-    if (budget == 0) return undecided(Shortage::kBudget);
+    if (budget == 0 || IsSearchInterrupted()) return undecided(Shortage::kBudget);
     track.spent += sweep.spent;
     if (!stopped) track.width *= 2;
   }

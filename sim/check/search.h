@@ -54,6 +54,17 @@ struct SearchResult {
 // than OpenSet::kSlots answered operations are in progress at once.
 SearchResult SearchLinearization(Steps& steps, uint64_t budget);
 
+// While this object exists, all searches of this thread call `stop` regularly, and end undecided
+// once it returns true. Simulated runs never use it, because their verdicts must not depend on real
+// time.
+class SearchInterrupt {
+ public:
+  explicit SearchInterrupt(std::function<bool()> stop);
+  ~SearchInterrupt();
+  SearchInterrupt(const SearchInterrupt&) = delete;
+  SearchInterrupt& operator=(const SearchInterrupt&) = delete;
+};
+
 // What a sweep does with the situations beyond SweepOptions::width: merge them or discard them.
 enum class Excess : uint8_t { kJoin, kDrop };
 

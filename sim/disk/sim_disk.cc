@@ -1,6 +1,7 @@
 #include "sim/disk/sim_disk.h"
 
 #include <algorithm>
+#include <sstream>
 #include <utility>
 
 #include "core/base/status_macros.h"
@@ -14,6 +15,16 @@ absl::Status NotFound(std::string_view name) {
 
 bool ValidName(std::string_view name) {
   return !name.empty() && name.find('/') == std::string_view::npos && name != "." && name != "..";
+}
+
+// Passes the concatenated `parts` to `hook`, if it is set.
+void ReportOperation(absl::AnyInvocable<void(std::string)>& hook, const auto&... parts) {
+  if (!hook) [[likely]] {
+    return;
+  }
+  std::ostringstream text;
+  (text << ... << parts);
+  hook(text.str());
 }
 
 }  // namespace
@@ -99,6 +110,7 @@ void DiskModel::Count(const PageFates& fates) {
 
 absl::Status DiskModel::CheckNotFull(std::string_view file) {
   if (!armed_.full) return absl::OkStatus();
+  ReportOperation(on_operation_, "finds no space for ", file);
   ++counters_.refused_writes;
   return absl::ResourceExhaustedError(std::string(file) + ": no space left on device");
 }
@@ -163,6 +175,7 @@ absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
     RandomStream stream = Choose(purposes::kFailedSync);
     file->FailCommit(upto, stream, is_ext4() ? Ratio() : options_.torn_inside_sector, &fates);
     Count(fates);
+    ReportOperation(on_operation_, "fails to sync ", file->name());
     EndSync(asked.number, SyncEnd::kFailed);
     return absl::DataLossError(file->name() + ": sync: input/output error");
   }
@@ -173,6 +186,7 @@ absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
     file->Lie(upto, [this, &file](uint64_t offset, std::string_view bytes) {
       if (on_durable_) on_durable_(file->name(), offset, bytes);
     });
+    ReportOperation(on_operation_, "is told falsely that ", file->name(), " is synced");
     EndSync(asked.number, SyncEnd::kLied);
     return absl::OkStatus();
   }
@@ -180,6 +194,7 @@ absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
   const bool astray =
       armed_.lost_writes > 0 || armed_.lost_tails > 0 || armed_.misdirected_writes > 0;
   if (!astray || !CommitAstray(file, upto)) Commit(file.get(), upto);
+  ReportOperation(on_operation_, "has synced ", file->name());
   EndSync(asked.number, SyncEnd::kOk);
   return absl::OkStatus();
 }
@@ -249,6 +264,8 @@ class SimDisk::OpenFile : public File {
     if (lacks > 0) bytes = bytes.substr(0, bytes.size() - std::min<uint64_t>(lacks, bytes.size()));
     ++disk_->model_->counters_.writes;
     disk_->model_->counters_.bytes_written += bytes.size();
+    ReportOperation(disk_->model_->on_operation_, "writes ", bytes.size(), " bytes at ", offset,
+                    " of ", file_->name());
     if (!bytes.empty()) file_->Write(offset, bytes);
     if (!bytes.empty() && grows > lacks) Journal(Ext4Journal::Change::kAppend);
     return lacks == 0 ? absl::OkStatus() : disk_->model_->CheckNotFull(file_->name());
@@ -273,6 +290,8 @@ class SimDisk::OpenFile : public File {
     RETURN_IF_ERROR(disk_->Check());
     RETURN_IF_ERROR(CheckSpace(size));
     if (size == file_->size()) return absl::OkStatus();
+    ReportOperation(disk_->model_->on_operation_, "resizes ", file_->name(), " from ",
+                    file_->size(), " to ", size, " bytes");
     file_->Truncate(size);
     Journal(Ext4Journal::Change::kTruncation);
     emptied_ = emptied_ || (size == 0 && disk_->model_->is_ext4());
@@ -282,6 +301,7 @@ class SimDisk::OpenFile : public File {
   void Sync(Done done) override {
     if (!disk_->Check().ok()) return;
     const PendingSyncs::Asked asked = Ask();
+    ReportOperation(disk_->model_->on_operation_, "begins to sync ", file_->name());
     syncs_.Add(disk_->model_->SyncTime(), asked, std::move(done));
   }
 
@@ -320,6 +340,8 @@ SimDisk::SimDisk(DiskModel* model)
       life_(model->queue_->life(model->actor_)),
       directory_syncs_(model->queue_, model->actor_, [model](const PendingSyncs::Asked& asked) {
         model->AtBoundary();
+        ReportOperation(model->on_operation_, "has synced the directory ./",
+                        asked.folder.value_or(""));
         ++model->counters_.syncs;
         model->journal_.Commit(asked.journal);
         if (asked.folder.has_value()) {
@@ -349,6 +371,7 @@ absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenM
   if (file == nullptr) {
     if (mode == OpenMode::kExisting) return NotFound(name);
     RETURN_IF_ERROR(model_->CheckNotFull(name));
+    ReportOperation(model_->on_operation_, "creates ", name);
     file = model_->directory_.Create(name);
     model_->Journal(Ext4Journal::Change::kName, file);
   } else if (mode == OpenMode::kCreate) {
@@ -366,6 +389,7 @@ absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
   if (from == to) return absl::OkStatus();
   if (model_->directory_.Find(to) != nullptr)
     model_->Journal(Ext4Journal::Change::kAllocation, file);
+  ReportOperation(model_->on_operation_, "renames ", from, " to ", to);
   model_->directory_.Rename(from, to);
   model_->Journal(Ext4Journal::Change::kName, file);
   return absl::OkStatus();
@@ -379,6 +403,7 @@ absl::Status SimDisk::Remove(std::string_view name) {
   if (name.ends_with('/') && !model_->is_ext4()) {
     model_->directory_.CommitFolder(name, model_->directory_.next_operation());
   }
+  ReportOperation(model_->on_operation_, "removes ", name);
   model_->directory_.Remove(name);
   model_->Journal(Ext4Journal::Change::kName, file);
   return absl::OkStatus();

@@ -309,6 +309,11 @@ class DiskModel {
   }
   // Sets a hook that is called before each read, except while a QuietReads object exists.
   void set_on_read(absl::AnyInvocable<void()> hook) { on_read_ = std::move(hook); }
+  // Sets a hook that receives each write, sync, creation, renaming and removal in words, such as
+  // "renames a.tmp to a".
+  void set_on_operation(absl::AnyInvocable<void(std::string)> hook) {
+    on_operation_ = std::move(hook);
+  }
   // Sets the observer that is notified when a file sync begins and ends; null removes it. The
   // observer must stay alive while it is set.
   void set_sync_observer(SyncObserver* observer) { sync_observer_ = observer; }
@@ -367,6 +372,7 @@ class DiskModel {
   absl::AnyInvocable<void()> on_sync_asked_;
   absl::AnyInvocable<void()> on_directory_sync_asked_;
   absl::AnyInvocable<void()> on_read_;
+  absl::AnyInvocable<void(std::string)> on_operation_;
   BoundaryHook on_boundary_;
   SyncObserver* sync_observer_ = nullptr;
   SyncNumber syncs_asked_;

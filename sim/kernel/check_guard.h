@@ -1,16 +1,21 @@
-// During a run, turns a failed CHECK into an exception. This is the only exception in the
-// simulator.
+// During a run, turns a failed CHECK into an exception.
 #ifndef PAXOSSTORE_SIM_KERNEL_CHECK_GUARD_H_
 #define PAXOSSTORE_SIM_KERNEL_CHECK_GUARD_H_
 
 #include <string>
 
 #include "core/base/check.h"
+#include "core/base/ids.h"
+#include "sim/kernel/stack.h"
 
 namespace paxosstore::sim {
 
 struct CheckFailed {
   std::string message;
+  Stack stack = CurrentStack();
+  // The node whose code has failed, if another actor has called it (Simulation::ActAs); otherwise
+  // 0.
+  NodeId node = NodeId();
 };
 
 class CheckGuard {

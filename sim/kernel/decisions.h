@@ -11,6 +11,7 @@
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +22,7 @@
 #include "sim/kernel/determinism_hash.h"
 #include "sim/kernel/event_queue.h"
 #include "sim/kernel/sim_random.h"
+#include "sim/kernel/variation.h"
 
 namespace paxosstore::sim {
 
@@ -32,8 +34,15 @@ struct Purpose : Named<Purpose> {
   // Creates a purpose with a given number, which must differ from those of all other purposes.
   // Numbers below 32 are taken.
   constexpr Purpose(std::string_view text, uint32_t key) : Named(text), number(key) {}
+  // Returns this purpose, marked as deciding what a client asks for. No Variation changes that.
+  constexpr Purpose DefiningOperations() const {
+    Purpose marked = *this;
+    marked.defines_operations = true;
+    return marked;
+  }
 
   uint32_t number;  // enters the seed of each choice, so stored seeds depend on it
+  bool defines_operations = false;
 };
 
 // The purposes of the numbers that a node draws through Random, indexed by Draw. Occasion::stream
@@ -85,6 +94,8 @@ class Decisions {
   // From now on, choices of `restriction.purpose` are random only on the occasions that
   // `restriction` lists.
   void Restrict(const Restriction& restriction);
+  // Applies `variation` to all further choices. `queue` tells their time, and must outlive them.
+  void Vary(const Variation& variation, const EventQueue* queue);
   // Starts recording the occasions on which a random choice has an effect, that is, a result other
   // than that of RandomStream::Calm.
   void Record();
@@ -95,16 +106,20 @@ class Decisions {
  private:
   uint64_t SeedOf(uint32_t purpose, const Occasion& occasion) const;
   RandomStream Special(const Purpose& purpose, const Occasion& occasion, ActorId actor);
+  // Returns the seed of a choice under the restrictions and the variation; nullopt if it is calm.
+  std::optional<uint64_t> SpecialSeedOf(const Purpose& purpose, const Occasion& occasion) const;
 
   // The run's seed after MixSeed. It is mixed before it is combined with a stream number, since
   // otherwise seed 16 with stream 1 would make the same choices as seed 17 with stream 0.
   const uint64_t mixed_seed_;
   DeterminismHash* const hash_;
-  bool extras_ = false;  // whether Restrict or Record was called, so At takes its slow path
+  bool extras_ = false;  // whether At takes its slow path, after Restrict, Vary or Record
   bool recording_ = false;
   // Both maps are keyed by the hash of the purpose's name.
   std::map<uint64_t, std::vector<Occasion>> kept_;
   std::map<uint64_t, Restriction> made_;
+  Variation variation_;
+  const EventQueue* queue_ = nullptr;  // set by Vary
 };
 
 // The Random of a simulated node. It takes its numbers from the run's Decisions.

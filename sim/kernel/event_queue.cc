@@ -189,8 +189,37 @@ void EventQueue::Dispatch(const Element* first) {
   hash_->MixEvent(now_, slot.kind, slot.actor);
   running_ = slot.actor;
   ++dispatched_;
+  if (records_ != nullptr) [[unlikely]] {
+    records_->push_back(RecordOf(slot, now_));
+  }
   Work work = Release(element.key);
   std::move(work)();
+}
+
+void EventQueue::RecordInto(std::vector<EventRecord>* records) {
+  records_ = records;
+  if (records != nullptr) records->resize(dispatched_ + 1);
+}
+
+EventRecord EventQueue::RecordOf(const Slot& slot, Instant time) const {
+  const auto after_cause = std::ranges::lower_bound(*records_, slot.key >> kSlotBits, {},
+                                                    &EventRecord::scheduled_before);
+  return {time, static_cast<uint64_t>(after_cause - records_->begin() - 1), slot.actor, slot.kind,
+          sequence_};
+}
+
+std::vector<EventRecord> EventQueue::PendingTimers() const {
+  std::vector<Element> waiting = heap_;
+  for (const Actor& actor : actors_)
+    waiting.insert(waiting.end(), actor.deferred.begin(), actor.deferred.end());
+  std::ranges::sort(waiting, Earlier);
+  std::vector<EventRecord> timers;
+  for (const Element& element : waiting) {
+    const Slot& slot = slots_[element.key & kSlotMask];
+    if (slot.key == element.key && slot.kind == EventKind::kTimer)
+      timers.push_back(RecordOf(slot, Instant{element.time}));
+  }
+  return timers;
 }
 
 bool EventQueue::RunOne() {

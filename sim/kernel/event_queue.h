@@ -23,6 +23,7 @@
 #include "core/runtime/executor.h"
 #include "core/runtime/time.h"
 #include "sim/kernel/determinism_hash.h"
+#include "sim/kernel/event_record.h"
 
 namespace paxosstore::sim {
 
@@ -99,6 +100,14 @@ class EventQueue {
   size_t elements() const { return heap_.size() + due_.size() - next_due_; }
   DeterminismHash* hash() const { return hash_; }
 
+  // --- Causes ---
+
+  // Records each further event in `*records`, at the index of its number. Null ends the recording.
+  void RecordInto(std::vector<EventRecord>* records);
+  // Returns the timers that have not fired yet, earliest first. REQUIRES: events are being
+  // recorded.
+  std::vector<EventRecord> PendingTimers() const;
+
  private:
   // The queue's entry for one event. `key` is sequence << kSlotBits | slot index, so it orders
   // events with equal times and locates the event's callable in `slots_`.
@@ -141,6 +150,7 @@ class EventQueue {
   const Element* Settle();
   void Dispatch(const Element* first);
   void CompactIfMostlyStale();
+  EventRecord RecordOf(const Slot& slot, Instant time) const;
 
   DeterminismHash* const hash_;
   Instant now_;
@@ -157,6 +167,7 @@ class EventQueue {
   std::vector<Slot> slots_;
   std::vector<uint32_t> free_slots_;
   std::vector<Actor> actors_;
+  std::vector<EventRecord>* records_ = nullptr;
 };
 
 }  // namespace paxosstore::sim

@@ -12,6 +12,8 @@
 
 #include "absl/functional/any_invocable.h"
 #include "core/runtime/time.h"
+#include "sim/kernel/breakpoints.h"
+#include "sim/kernel/stack.h"
 
 namespace paxosstore::sim {
 
@@ -23,9 +25,18 @@ struct Moment {
 
 struct Failure {
   std::string oracle;  // The name of the oracle, such as "one chosen value".
+  // The first line says what kind of violation this is (SignatureOf); further lines add details.
   std::string what;
   Moment moment;
+  // The stack of a failed CHECK. It differs between builds, so it is never stored or compared.
+  Stack stack = {};
 };
+
+// Returns the two lines with which a Failure::what contrasts the correct behaviour with the actual
+// one.
+inline std::string ExpectedAndSeen(const std::string& expected, const std::string& seen) {
+  return "\n  expected: " + expected + "\n  seen:     " + seen;
+}
 
 class Judge {
  public:
@@ -37,10 +48,12 @@ class Judge {
   // so that a frequent bug does not hide a rare one.
   void ContinuePast(std::vector<std::string> texts) { known_texts_ = std::move(texts); }
   // Records that `oracle` has found the violation `what`, unless a failure was recorded before.
-  void Fail(std::string oracle, std::string what) {
+  void Fail(std::string oracle, std::string what, Stack stack = {}) {
     if (failure_.has_value()) return;
     std::optional<Failure>& kept = IsKnown(oracle, what) ? known_ : failure_;
-    if (!kept.has_value()) kept = Failure{std::move(oracle), std::move(what), now_()};
+    if (!kept.has_value())
+      kept = Failure{std::move(oracle), std::move(what), now_(), std::move(stack)};
+    if (failed()) paxsim_at_violation();
   }
   // Returns the first violation that the run has continued past.
   const std::optional<Failure>& known_failure() const { return known_; }

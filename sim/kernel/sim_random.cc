@@ -67,7 +67,7 @@ Duration Sample(const LatencyModel& model, RandomStream& stream) {
   Duration latency = model.base;
   if (model.jitter.ns > 0) latency = latency + stream.Between({}, model.jitter);
   if (stream.Chance(model.tail)) latency = latency + stream.Between({}, model.tail_max);
-  return latency;
+  return latency + latency * stream.stretch() / 1000;
 }
 
 }  // namespace paxosstore::sim

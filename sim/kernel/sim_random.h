@@ -65,6 +65,11 @@ class RandomStream {
     made_ = made;
   }
 
+  // The amount in thousandths by which Sample lengthens the latencies that it draws from this
+  // stream. It may be negative.
+  int16_t stretch() const { return stretch_; }
+  void set_stretch(int16_t thousandths) { stretch_ = thousandths; }
+
  private:
   uint64_t NextUnrecorded();
   void Made();
@@ -73,6 +78,7 @@ class RandomStream {
   DeterminismHash* hash_;
   ActorId actor_;
   bool calm_ = false;
+  int16_t stretch_ = 0;
   std::vector<Occasion>* made_ = nullptr;
   Occasion occasion_;
 };

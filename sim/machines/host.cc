@@ -22,6 +22,9 @@ Host::Host(Simulation* simulation, NodeId node, std::string name)
   disk_.set_on_sync_asked(reach(milestones::kAsksForSync));
   disk_.set_on_directory_sync_asked(reach(milestones::kChangesFiles));
   disk_.set_on_read(reach(milestones::kReads));
+  simulation->actor_machines_.resize(actor_.value());
+  simulation->actor_machines_.push_back(node);
+  if (simulation->observed()) simulation->ObserveDisk(this);
 }
 
 Host::~Host() = default;
@@ -39,6 +42,7 @@ void Host::Start() {
 void Host::EndProcess() {
   simulation_->queue().Kill(actor_);
   running_ = false;
+  const ScopedDecisionSink muted(nullptr);  // A real process would not run its destructors.
   StopProcess();
   runtime_.reset();
 }

@@ -22,6 +22,15 @@ enum class NodeChange : uint8_t {
   kResumes,
 };
 
+// What a remark about a machine is about.
+enum class Topic : uint8_t {
+  kGeneral,
+  kFile,           // an operation on a file
+  kPowerCut,       // what a power cut has done to a file
+  kConfiguration,  // the members of the cluster, as the node knows them
+  kClient,         // what a client sends or receives
+};
+
 class NodeObserver {
  public:
   virtual ~NodeObserver() = default;
@@ -29,6 +38,11 @@ class NodeObserver {
   // Called when the process of `node` changes its state. For kStops and kRefusesToStart, `why` is
   // the process's error message; otherwise it is empty.
   virtual void OnNode(NodeId node, NodeChange change, std::string_view why) = 0;
+  // Called for each Simulation::Remark.
+  virtual void OnRemark(NodeId /*machine*/, Topic, std::string /*text*/) {}
+  // Called for each Simulation::Decide. `source` has the form "file:line".
+  virtual void OnDecision(NodeId /*machine*/, std::string_view /*object*/, std::string /*text*/,
+                          std::string /*source*/) {}
 };
 
 // Describes `change` and its reason for a trace, such as "refuses to start: segment 3: ...".

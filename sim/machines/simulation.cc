@@ -5,7 +5,11 @@
 #include <optional>
 #include <utility>
 
+#include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
+#include "sim/kernel/breakpoints.h"
+#include "sim/kernel/check_guard.h"
+#include "sim/machines/power_cut.h"
 
 namespace paxosstore::sim {
 
@@ -43,6 +47,91 @@ void Simulation::Notify(NodeId node, NodeChange change, std::string_view why) {
   OnNodeChange(node, change);
 }
 
+void Simulation::set_node_observer(NodeObserver* observer) {
+  node_observer_ = observer;
+  UpdateObserved();
+}
+
+void Simulation::set_trace(TraceHook hook) {
+  trace_ = std::move(hook);
+  UpdateObserved();
+}
+
+void Simulation::UpdateObserved() {
+  if (!tracing() && node_observer_ == nullptr) return sink_.reset();
+  if (observed()) return;
+  sink_.emplace(static_cast<DecisionSink*>(this));
+  for (const Machine& machine : machines_) {
+    for (Host* host : machine.hosts) ObserveDisk(host);
+  }
+}
+
+void Simulation::ObserveDisk(Host* host) {
+  host->disk().set_on_operation(
+      [this, host](std::string text) { RemarkOnDisk(*host, std::move(text), Topic::kFile); });
+}
+
+void Simulation::RemarkOnDisk(const Host& host, std::string text, Topic topic) {
+  if (hosts(host.node()).size() > 1) text += " (shard " + ToString(host.shard_) + ")";
+  Remark(host.node(), std::move(text), topic);
+}
+
+void Simulation::CutPower(const Host& host, absl::FunctionRef<void()> cut) {
+  if (!observed()) return cut();
+  for (std::string& line : DescribePowerCut(host.disk(), cut))
+    RemarkOnDisk(host, std::move(line), Topic::kPowerCut);
+}
+
+std::string Simulation::NameOfMachine(NodeId machine) const {
+  if (machine == NodeId()) return "the simulator";
+  if (machine.value() <= ids_.size()) return "n" + ToString(machine);
+  const auto actor = std::ranges::find(actor_machines_, machine) - actor_machines_.begin();
+  return queue_.NameOf(ActorId(static_cast<uint32_t>(actor)));
+}
+
+void Simulation::Remark(NodeId machine, std::string text, Topic topic) {
+  if (tracing()) Trace(machine == NodeId() ? text : NameOfMachine(machine) + " " + text);
+  if (node_observer_ != nullptr) node_observer_->OnRemark(machine, topic, std::move(text));
+}
+
+void Simulation::Decide(NodeId machine, const DecisionSite& site, std::string_view object,
+                        std::string text) {
+  if (!observed()) return;
+  // An absolute path would make the story depend on where the program was built.
+  std::string_view file = site.file;
+  if (file.starts_with('/')) file.remove_prefix(file.rfind('/') + 1);
+  if (file.starts_with("./")) file.remove_prefix(2);
+  std::string source = std::string(file) + ":" + std::to_string(site.line);
+  if (tracing()) {
+    Trace(NameOfMachine(machine) + (object.empty() ? " " : " [" + std::string(object) + "] ") +
+          text + "  (" + source + ")");
+  }
+  if (node_observer_ != nullptr)
+    node_observer_->OnDecision(machine, object, std::move(text), std::move(source));
+}
+
+void Simulation::OnDecision(const DecisionSite& site, std::string_view object, std::string text) {
+  Decide(acting(), site, object, std::move(text));
+}
+
+NodeId Simulation::acting() const {
+  const size_t actor = queue_.running().value();
+  return acting_as_ != NodeId() || actor >= actor_machines_.size() ? acting_as_
+                                                                   : actor_machines_[actor];
+}
+
+void Simulation::ActAs(NodeId machine, absl::FunctionRef<void()> work) {
+  const absl::Cleanup restore = [this, outer = std::exchange(acting_as_, machine)] {
+    acting_as_ = outer;
+  };
+  try {
+    work();
+  } catch (CheckFailed& failed) {
+    if (failed.node == NodeId()) failed.node = machine;
+    throw;
+  }
+}
+
 void Simulation::InThisLife(NodeId node, Duration delay, Work work) {
   queue_.Schedule(now() + delay, kWorld, EventKind::kWorld,
                   [this, node, life = MachineOf(node).lives, work = std::move(work)]() mutable {
@@ -76,6 +165,8 @@ void Simulation::Isolate(NodeId node) {
 }
 
 bool Simulation::RunOneBefore(Instant deadline) {
+  if (queue_.dispatched() >= last_event_) throw LastEventReached();
+  if (queue_.dispatched() + 1 == paxsim_stop_event) paxsim_before_event();
   if (!queue_.RunOneBefore(deadline)) return false;
   CallWatchers();
   OnEventEnded();
@@ -97,19 +188,19 @@ void Simulation::Start(NodeId node) {
   Notify(node, NodeChange::kStarts);
   Reach(node, milestones::kStarts);
   ++MachineOf(node).lives;
-  for (Host* host : hosts(node)) host->Start();
+  for (Host* host : hosts(node)) ActAs(node, [host] { host->Start(); });
 }
 
 void Simulation::Crash(NodeId node) {
   if (!running(node)) {
     for (Host* host : hosts(node)) {
-      if (host->loses_power_while_stopped_) host->disk().Crash();
+      if (host->loses_power_while_stopped_) CutPower(*host, [host] { host->disk().Crash(); });
     }
     return;
   }
   Notify(node, NodeChange::kLosesPower);
   ++MachineOf(node).lives;
-  for (Host* host : hosts(node)) host->Crash();
+  for (Host* host : hosts(node)) CutPower(*host, [host] { host->Crash(); });
 }
 
 void Simulation::KillProcess(NodeId node) {
@@ -134,7 +225,7 @@ void Simulation::Pause(NodeId node) {
 void Simulation::Resume(NodeId node) {
   if (!paused(node)) return;
   Notify(node, NodeChange::kResumes);
-  for (Host* host : hosts(node)) host->Resume();
+  for (Host* host : hosts(node)) ActAs(node, [host] { host->Resume(); });
 }
 
 void Simulation::Partition(const std::vector<std::vector<NodeId>>& sides) {

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,6 +17,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/functional/function_ref.h"
+#include "core/base/decision.h"
 #include "sim/kernel/decisions.h"
 #include "sim/kernel/determinism_hash.h"
 #include "sim/kernel/event_queue.h"
@@ -30,7 +32,10 @@
 
 namespace paxosstore::sim {
 
-class Simulation {
+// The functions that run events throw this after the event given to Simulation::StopAfter.
+struct LastEventReached {};
+
+class Simulation : private DecisionSink {
  public:
   // Creates a simulation without machines. `link` and `disk` describe the links and disks while
   // they have no fault.
@@ -108,12 +113,28 @@ class Simulation {
   void Notify(NodeId node, NodeChange change, std::string_view why = {});
   // Sets the observer that is notified when a node starts, stops or pauses. Null removes it. The
   // observer must stay valid until then.
-  void set_node_observer(NodeObserver* observer) { node_observer_ = observer; }
+  void set_node_observer(NodeObserver* observer);
   // A callback that receives one line of text about every event. Tracing is slow.
   using TraceHook = absl::AnyInvocable<void(const std::string&)>;
-  void set_trace(TraceHook hook) { trace_ = std::move(hook); }
+  void set_trace(TraceHook hook);
   bool tracing() const { return static_cast<bool>(trace_); }
   void Trace(const std::string& line) { trace_(ToString(now()) + " " + line); }
+  // Returns true if there is a trace hook or an observer. Only then do Remark and Decide have an
+  // effect, and does this object receive the thread's calls of DECISION.
+  bool observed() const { return sink_.has_value(); }
+  // Reports what `machine` has just done. `text` continues its name, or stands alone for machine 0.
+  void Remark(NodeId machine, std::string text, Topic topic = Topic::kGeneral);
+  // Reports a decision of `machine` about `object`, which may be empty.
+  void Decide(NodeId machine, const DecisionSite& site, std::string_view object, std::string text);
+  // Returns the machine whose code is running, or 0 in an event that belongs to no machine.
+  NodeId acting() const;
+  // Runs `work`, which calls the code of `machine` from an event of another actor.
+  void ActAs(NodeId machine, absl::FunctionRef<void()> work);
+  // Returns the machine of each actor that is a host, indexed by actor id. Other actors have 0 or
+  // lie beyond the end.
+  const std::vector<NodeId>& actor_machines() const { return actor_machines_; }
+  // Returns the name of a machine, such as "n2" or "c1".
+  std::string NameOfMachine(NodeId machine) const;
 
   // --- Running. All functions return early when an oracle has failed. ---
   //
@@ -123,6 +144,8 @@ class Simulation {
   // Runs until `condition` is true; it is checked after each event. Returns false if this takes
   // longer than `limit`.
   bool RunUntil(absl::FunctionRef<bool()> condition, Duration limit);
+  // Ends the run after the event with this number (Moment::event), with LastEventReached.
+  void StopAfter(uint64_t event) { last_event_ = event; }
 
   // --- State ---
   Instant now() const { return queue_.now(); }
@@ -184,6 +207,14 @@ class Simulation {
   const Machine& MachineOf(NodeId node) const { return machines_.at(node.value() - 1); }
   // Runs `work` after `delay`, unless the node's process has started or ended by then.
   void InThisLife(NodeId node, Duration delay, Work work);
+  void OnDecision(const DecisionSite& site, std::string_view object, std::string text) final;
+  // Begins or ends observing, after a change of the trace hook or the observer.
+  void UpdateObserved();
+  // Reports the file operations of `host` from now on.
+  void ObserveDisk(Host* host);
+  void RemarkOnDisk(const Host& host, std::string text, Topic topic);
+  // Calls `cut`, and reports what it has done to the files of `host`.
+  void CutPower(const Host& host, absl::FunctionRef<void()> cut);
   bool RunOneBefore(Instant deadline);
   void CallWatchers() {
     for (auto& [host, callback] : watchers_) callback();
@@ -198,7 +229,11 @@ class Simulation {
   MilestoneHook on_milestone_;
   NodeObserver* node_observer_ = nullptr;
   TraceHook trace_;
+  std::vector<NodeId> actor_machines_;
+  NodeId acting_as_;  // the machine of the innermost call of ActAs, or 0
+  std::optional<ScopedDecisionSink> sink_;
   uint64_t refusals_ = 0;
+  uint64_t last_event_ = UINT64_MAX;
 };
 
 }  // namespace paxosstore::sim

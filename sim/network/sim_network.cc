@@ -17,6 +17,11 @@ uint32_t StreamOf(NodeId from, ShardId shard, NodeId to) {
 
 }  // namespace
 
+bool IsStreamOfLink(uint32_t stream, NodeId from, NodeId to) {
+  return (stream | StreamOf(NodeId(), ShardId(0xFF), NodeId())) ==
+         StreamOf(from, ShardId(0xFF), to);
+}
+
 NetworkModel::NetworkModel(EventQueue* queue, Decisions* decisions)
     : queue_(queue), decisions_(decisions) {}
 
@@ -255,13 +260,14 @@ std::optional<Duration> NetworkModel::Transmit(Link& link, const Frame& frame,
   return link.free_at - now;
 }
 
+static uint64_t BytesOfFrame(const Frame& frame, const NetworkModel::SizeFn& size) {
+  if (size) return size(frame);
+  const auto* const described = dynamic_cast<const DescribedPayload*>(frame.get());
+  return described == nullptr ? 100 : described->bytes();
+}
+
 Duration NetworkModel::TimeAtRate(const Frame& frame, uint64_t bytes_per_second) const {
-  uint64_t bytes = 100;
-  if (frame_size_) {
-    bytes = frame_size_(frame);
-  } else if (const auto* described = dynamic_cast<const DescribedPayload*>(frame.get())) {
-    bytes = described->bytes();
-  }
+  const uint64_t bytes = BytesOfFrame(frame, frame_size_);
   return Nanoseconds(static_cast<int64_t>(bytes * 1'000'000'000 / bytes_per_second));
 }
 
@@ -294,6 +300,7 @@ LinkCounters NetworkModel::total() const {
   LinkCounters sum;
   for (const Link& link : links_) {
     sum.sent += link.counters.sent;
+    sum.bytes += link.counters.bytes;
     sum.delivered += link.counters.delivered;
     sum.lost += link.counters.lost;
     sum.duplicated += link.counters.duplicated;
@@ -324,6 +331,7 @@ void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
   if (on_send_) on_send_(from, shard, to, frame);
   Link& link = LinkOf(from, to);
   ++link.counters.sent;
+  link.counters.bytes += BytesOfFrame(frame, frame_size_);
   if (link.distance > Duration()) ++link.counters.between_regions;
   const FrameNumber number = Begin(from, to, frame, false);
   const uint32_t stream = StreamOf(from, shard, to);

@@ -32,6 +32,9 @@ inline constexpr Purpose kReorder("reorder", 3);
 inline constexpr Purpose kCorrupt("corrupt", 4);
 }  // namespace purposes
 
+// Returns true if `stream` is the Occasion::stream of frames from `from` to `to`, of any shard.
+bool IsStreamOfLink(uint32_t stream, NodeId from, NodeId to);
+
 // The latency and the fault probabilities of a link, which is one direction between two nodes.
 struct LinkOptions {
   LatencyModel latency{Microseconds(100), Microseconds(100), {}, {}};
@@ -59,6 +62,7 @@ struct LinkCounters {
   uint64_t overflowed = 0;       // frames dropped because a bandwidth-limited link's queue was full
   uint64_t queued = 0;           // sent frames that had to wait on a link with limited bandwidth
   uint64_t between_regions = 0;  // sent frames whose receiver is in another region
+  uint64_t bytes = 0;            // the approximate size of the sent frames
 };
 
 class SimNetwork;

@@ -48,7 +48,12 @@ void LogCall(Process& process, const char* call, std::string_view subject, Resul
       result < 0 ? std::string(": ") + strerrorname_np(static_cast<int>(-result))
       : result == 0 || std::string_view(call).starts_with("open") ? ""
                                                                   : absl::StrCat(": ", result);
-  node->Log(absl::StrCat(call, " ", subject.empty() ? "." : std::string(subject), outcome));
+  const std::string text =
+      absl::StrCat("calls ", call, " ", subject.empty() ? "." : std::string(subject), outcome);
+  // The disk itself reports the changes that succeed, so a story needs only the errors.
+  Simulation& simulation = node->simulation();
+  if (result < 0) return simulation.Remark(node->id(), text, paxosstore::sim::Topic::kFile);
+  if (simulation.tracing()) simulation.Trace(node->name() + " " + text);
 }
 
 }  // namespace

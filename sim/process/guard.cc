@@ -15,7 +15,6 @@
 #include <vector>
 
 #include "absl/base/config.h"
-#include "absl/debugging/symbolize.h"
 #include "absl/strings/str_format.h"
 #include "core/base/check.h"
 #include "sim/process/process.h"
@@ -23,6 +22,8 @@
 
 #ifdef ABSL_HAVE_ADDRESS_SANITIZER
 #include <sanitizer/asan_interface.h>
+
+#include "sim/kernel/stack.h"
 #endif
 
 namespace paxsim {
@@ -132,12 +133,12 @@ std::string FunctionAt(void* address) {
   for (const char* runtime : {"libc.so", "libstdc++.so", "libasan.so", "libgcc_s.so"}) {
     if (file.starts_with(runtime)) return "";
   }
-  char buffer[512];
-  if (!absl::Symbolize(address, buffer, sizeof(buffer))) {
+  const std::string function = paxosstore::sim::FunctionNameAt(address);
+  if (function.empty()) {
     return absl::StrFormat("%s+%#x", std::string(file),
                            static_cast<char*>(address) - static_cast<char*>(module.dli_fbase));
   }
-  std::string_view name = buffer;
+  std::string_view name = function;
   if (name.starts_with("paxsim::") && name.find(kGuardFrame) != name.npos) return kGuardFrame;
   for (const char* own :
        {"paxsim::", "_ZN6paxsim", "_ZNSt", "_ZN4absl", "_ZN5boost", "paxsim_assertion_failed",

@@ -1,10 +1,8 @@
 #include "sim/process/node.h"
 
-#include <algorithm>
 #include <mutex>
 
 #include "absl/strings/ascii.h"
-#include "absl/strings/str_cat.h"
 #include "core/base/status_macros.h"
 #include "sim/process/guard.h"
 
@@ -45,31 +43,6 @@ void Node::StopProcess() {
   Process::StopProcess();
   endpoint_.reset();
   mailbox_ = nullptr;
-}
-
-void Node::Crash() {
-  const auto read_all = [this] {
-    std::map<std::string, std::string> files;
-    for (const auto& [name, file] : disk_.directory().cached())
-      file->Read(0, file->size(), &files[name]);
-    return files;
-  };
-  if (!tracing()) return Process::Crash();
-  std::map<std::string, std::string> before = read_all();
-  Process::Crash();
-  for (const auto& [name, bytes] : read_all()) {
-    const auto old = before.extract(name);
-    if (old.empty()) {
-      Log("the power cut brings back the file " + name +
-          ", whose removal or renaming was not synced");
-    } else if (old.mapped() != bytes) {
-      const auto same = std::ranges::mismatch(bytes, old.mapped()).in1 - bytes.begin();
-      Log(absl::StrCat("the power cut changes ", name, " from byte ", same, " on; it had ",
-                       old.mapped().size(), " bytes, and has ", bytes.size()));
-    }
-  }
-  for (const auto& [name, bytes] : before)
-    Log("the power cut loses the file " + name + ", whose name was not synced");
 }
 
 void Node::SetHandler(std::type_index type, Handler handler) {
@@ -160,13 +133,14 @@ void Node::WriteFile(std::string_view name, std::string_view contents) {
 void Node::SetState(std::string text) {
   if (mailbox_ == nullptr || !tracing() || mailbox_->state == text) return;
   mailbox_->state = text;
-  Note(std::move(text), /*is_state=*/true);
-}
-
-void Node::Note(std::string text, bool is_state) {
-  if (simulation_->tracing()) simulation_->Trace(name() + (is_state ? " is now: " : ": ") + text);
+  if (simulation_->tracing()) simulation_->Trace(name() + " is now: " + text);
   if (trace_ != nullptr && node_.value() <= trace_->nodes)
-    trace_->notes.push_back({simulation_->moment(), node_, is_state, std::move(text)});
+    trace_->notes.push_back({simulation_->moment(),
+                             node_,
+                             /*is_state=*/true,
+                             std::move(text),
+                             {},
+                             trace_->decisions.size()});
 }
 
 }  // namespace paxsim

@@ -110,8 +110,11 @@ class Node : public Process {
 
   // Returns true if a trace is being recorded. Code can skip building its texts otherwise.
   bool tracing() const { return trace_ != nullptr || simulation_->tracing(); }
-  // Remarks on something that the node has just done.
-  void Log(std::string text) { Note(std::move(text), /*is_state=*/false); }
+  // Records what the node has just decided or done, such as "truncates its log". The story and the
+  // page show it with the place of the call, or with `file` and `line` if they are given.
+  void Log(std::string text, const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
+    simulation_->Decide(node_, {file, line, ""}, {}, std::move(text));
+  }
   // Describes the node's state from now on, such as "leader, term 3". Repetitions are ignored.
   void SetState(std::string text);
   // Makes the node record into `trace`, which may be null.
@@ -120,8 +123,6 @@ class Node : public Process {
  protected:
   void StartProcess() override;
   void StopProcess() override;
-  // Also notes in the trace what the power cut does to each file.
-  void Crash() override;
   // Called when a call that began at `sent` has been answered or has timed out.
   virtual void OnCallEnded(NodeId /*to*/, Moment /*sent*/, const Envelope& /*request*/) {}
 
@@ -137,7 +138,6 @@ class Node : public Process {
   void Reply(NodeId to, const Letter& request, std::shared_ptr<Envelope> reply);
   std::any Exchange(NodeId to, std::shared_ptr<Envelope> request, Duration timeout,
                     const std::type_info& result);
-  void Note(std::string text, bool is_state);
 
   // Envelopes have their own endpoint, so that network() is free for the program.
   std::unique_ptr<SimNetwork> endpoint_;

@@ -11,6 +11,7 @@
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
 #include "core/base/fiber.h"
+#include "sim/kernel/check_guard.h"
 #include "sim/process/guard.h"
 #include "sim/streams/stream_stack.h"
 
@@ -64,8 +65,8 @@ struct Process::Task {
   // The values that LeaveFiber restores.
   Process* outer_process = nullptr;
   paxosstore::CheckFailureHandler outer_handler = nullptr;
-  std::optional<std::string> failed_check;  // the message of a CHECK that Resume has to report
-  uint32_t skipped_waits = 0;               // the blocking calls that have returned at once
+  std::optional<paxosstore::sim::CheckFailed> failed_check;  // a CHECK that Resume has to report
+  uint32_t skipped_waits = 0;  // the blocking calls that have returned at once
 };
 
 struct Process::Life {
@@ -253,7 +254,12 @@ void Process::Resume(Task* task) {
     spare_stacks.push_back(task->fiber->TakeStack());
     life_->tasks.erase(task->position);
   } else if (task->failed_check.has_value()) {
-    paxosstore::internal_check::FailWith(*task->failed_check);
+    try {
+      paxosstore::internal_check::FailWith(task->failed_check->message);
+    } catch (paxosstore::sim::CheckFailed& failed) {
+      failed.stack = task->failed_check->stack;  // The CHECK has failed on the fiber's stack.
+      throw;
+    }
   }
   if (thrown != nullptr) std::rethrow_exception(thrown);
 }
@@ -275,7 +281,7 @@ void Process::LeaveFiber(Task* task) {
 void Process::OnCheckFailure(const std::string& message) {
   Process& process = *running_process;
   if (!process.ended()) {
-    process.life_->current->failed_check = message;
+    process.life_->current->failed_check = paxosstore::sim::CheckFailed{message};
     process.Yield();
   }
   throw ProcessEnded();

@@ -74,8 +74,8 @@ class Case {
   virtual std::vector<Simplification> Preparations(const Failure& /*failure*/) const { return {}; }
   // Returns true if `failure` is one of liveness, which an earlier end of the run would only hide.
   virtual bool IsCheckedAtTheEnd(const Failure& failure) const = 0;
-  // Runs the case again and describes it in words, one line per event, with at most the last
-  // `lines_max` events. Further lines may say which assumptions the failure needs.
+  // Runs the case again and tells its story (sim/trace/story.h), with at most `lines_max`
+  // events. Further lines may say which assumptions the failure needs.
   virtual std::vector<std::string> TellStory(uint64_t seed, const RunSettings& settings,
                                              size_t lines_max) const = 0;
 };

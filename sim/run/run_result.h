@@ -13,6 +13,7 @@
 #include "sim/kernel/decisions.h"
 #include "sim/kernel/judge.h"
 #include "sim/run/latencies.h"
+#include "sim/run/performance.h"
 #include "sim/trace/trace.h"
 
 namespace paxosstore::sim {
@@ -25,6 +26,10 @@ inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
 struct RunSettings {
   // If set, the run stops at this virtual time, and only what has happened until then is checked.
   std::optional<Instant> until;
+  // If set, the run stops after the event with this number, without its final checks.
+  std::optional<uint64_t> last_event;
+  // If set, some random choices differ from those of the seed.
+  std::optional<Variation> variation;
   // The run continues past violations that contain one of these texts (Judge::ContinuePast).
   std::vector<std::string> continue_past;
   // Whether to log every event and random draw in RunResult::trace_log, for comparing two runs.
@@ -55,7 +60,8 @@ struct RunResult {
   Counts sometimes;  // how often the run reached each rare branch
   Counts counters;   // whatever else the program counts
   // Maps the description of each fixed fault that has a trigger (Fault::when) to whether it was
-  // triggered.
+  // triggered. It also has the other conditions that some run of a campaign must meet, such as a
+  // request in the window of a latency bound.
   std::map<std::string, bool> conditions;
   // The occasions on which random choices had an effect (Decisions::made); see
   // RunSettings::choices.
@@ -65,6 +71,7 @@ struct RunResult {
   // The latencies at healthy nodes, keyed by the state of the other nodes, such as "paused". It is
   // empty if the program does not measure them.
   std::map<std::string, Latencies> latencies;
+  Performance performance;
 };
 
 }  // namespace paxosstore::sim

@@ -21,6 +21,12 @@ struct NamedCase {
   std::shared_ptr<const Case> scenario;
 };
 
+// How well a failure survives changes of timing: it shows in `failed` of `runs` runs whose
+// latencies differ by up to 2 %. `runs` is 0 if this has not been measured.
+struct Robustness {
+  uint32_t failed = 0, runs = 0;
+};
+
 // One failure, with everything that is needed to repeat it.
 struct FailureCase {
   std::shared_ptr<const Case> scenario;  // normally written out (Case::WrittenOut)
@@ -30,6 +36,8 @@ struct FailureCase {
   std::vector<std::string> continue_past;
   Failure failure;
   uint64_t trace_hash = 0;
+  std::string commit = {};  // the commit of the program that stored the failure; may be empty
+  Robustness robustness = {};
 };
 
 class Subject {

@@ -4,7 +4,6 @@
 #include <memory>
 #include <utility>
 
-#include "absl/strings/ascii.h"
 #include "absl/strings/str_format.h"
 
 namespace paxosstore::sim {
@@ -69,27 +68,6 @@ std::string DescribeSize(const Case& scenario) {
     text += std::exchange(separator, ", ") + std::string(purpose.name());
   }
   return text;
-}
-
-// Letters directly before a number are part of a numbered name (k0, t11, n2) and are removed with
-// it.
-std::string SignatureOf(const Failure& failure) {
-  std::string signature = failure.oracle + ": ";
-  const size_t words = signature.size();
-  bool number = false;
-  // Only the first line counts; later lines describe the circumstances.
-  for (const char c : failure.what.substr(0, failure.what.find('\n'))) {
-    const bool digit = absl::ascii_isdigit(static_cast<unsigned char>(c));
-    if (digit && !number) {
-      while (signature.size() > words && absl::ascii_isalpha(signature.back())) {
-        signature.pop_back();
-      }
-      signature += '#';
-    }
-    if (!digit) signature += c;
-    number = digit || (number && c == '.');
-  }
-  return signature;
 }
 
 }  // namespace paxosstore::sim

@@ -9,8 +9,11 @@
 #include <vector>
 
 #include "sim/run/subject.h"
+#include "sim/shrink/signature.h"
 
 namespace paxosstore::sim {
+
+inline constexpr size_t kStoryLines = 80;
 
 // Runs `scenario` with `seed` and returns its failure as a repeatable case, or nullopt if the run
 // passes. The case lists the run's faults and client operations explicitly (Case::WrittenOut) if it
@@ -23,8 +26,8 @@ std::optional<FailureCase> Capture(const Case& scenario, uint64_t seed,
 RunSettings SettingsOf(const FailureCase& failing, RunSettings settings = {});
 RunResult Rerun(const FailureCase& failing, RunSettings settings = {});
 
-// Runs the case again and describes its last `lines_max` events in words (Case::TellStory).
-std::vector<std::string> TellStory(const FailureCase& failing, size_t lines_max = 60);
+// Runs the case again and tells its story in at most `lines_max` events (Case::TellStory).
+std::vector<std::string> TellStory(const FailureCase& failing, size_t lines_max = kStoryLines);
 
 // The numbers of faults, client operations and random choices that a case lists explicitly.
 struct CaseSize {
@@ -33,10 +36,6 @@ struct CaseSize {
 CaseSize SizeOf(const Case& scenario);
 // Describes the size of a case, as in "2 fault events, 3 operations of clients, 3 nodes, ...".
 std::string DescribeSize(const Case& scenario);
-
-// Returns a string that is equal for failures that seem to have the same cause: the oracle and its
-// message, without numbers and numbered names (k3, n2).
-std::string SignatureOf(const Failure& failure);
 
 }  // namespace paxosstore::sim
 

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "sim/shrink/minimise.h"
+#include "sim/shrink/neighbours.h"
+#include "sim/shrink/premises.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -16,6 +18,11 @@ constexpr size_t kRoundsMax = 4;
 // Pairs of operations are removed only from scripts up to this length; longer ones would take too
 // many runs.
 constexpr size_t kPairsMax = 12;
+// Robustness is measured in this many runs, with latencies changed by up to 2 %.
+constexpr uint32_t kTimings = 8;
+constexpr int16_t kTimingStretchMax = 20;
+// The search for a more robust case tries no further candidate after this many runs.
+constexpr uint64_t kRobustRunsMax = 60;
 
 class Shrinker {
  public:
@@ -36,6 +43,13 @@ class Shrinker {
   void Retime();
   void DropOperations(size_t pairs_max = 0);
   void Calm(Purpose purpose);
+  void DropUntilMinimal();
+  // Sets the robustness of the best case, unless it is known or the search is stopped.
+  void Measure();
+  void PreferRobust();
+  // Counts a run that is about to begin. Returns false if the search has to stop instead.
+  bool MayRun();
+  void ShowProgress();
   size_t Size() const;
 
   FailureCase best_;
@@ -45,29 +59,32 @@ class Shrinker {
   bool stopped_ = false;
 };
 
+bool Shrinker::MayRun() {
+  stopped_ |= runs_ >= options_.runs_max;
+  if (!stopped_) ++runs_;
+  return !stopped_;
+}
+
+void Shrinker::ShowProgress() {
+  if (options_.progress && !options_.progress(step_, runs_, best_)) stopped_ = true;
+}
+
 bool Shrinker::Try(const FailureCase& candidate) {
-  if (stopped_ || runs_ >= options_.runs_max) {
-    stopped_ = true;
-    return false;
-  }
-  ++runs_;
+  if (!KeepsPremises(best_, candidate) || !MayRun()) return false;
   const RunResult report = Rerun(candidate);
-  const bool same = report.failure.has_value() && report.failure->oracle == best_.failure.oracle;
+  const bool same = report.failure.has_value() && IsSameViolation(best_.failure, *report.failure);
   if (same) {
     best_ = candidate;
     best_.failure = *report.failure;
     best_.trace_hash = report.trace_hash;
+    best_.robustness = {};
   }
-  if (options_.progress && !options_.progress(step_, runs_, best_)) stopped_ = true;
+  ShowProgress();
   return same;
 }
 
 bool Shrinker::TryWith(const Case::Simplification& change) {
-  std::unique_ptr<Case> changed = best_.scenario->Clone();
-  change(*changed);
-  FailureCase candidate = best_;
-  candidate.scenario = std::move(changed);
-  return Try(candidate);
+  return !stopped_ && Try(Changed(best_, change));
 }
 
 void Shrinker::TryEach(const std::string& step, const std::vector<Case::Simplification>& changes) {
@@ -125,6 +142,7 @@ void Shrinker::DropOperations(size_t pairs_max) {
   Retime();
   const FailureCase all = best_;
   const auto fails = [&](const std::vector<size_t>& kept) {
+    if (stopped_) return false;
     if (kept.empty()) return false;  // Case::KeepOperations needs at least one operation.
     std::unique_ptr<Case> fewer = all.scenario->Clone();
     fewer->KeepOperations(kept);
@@ -164,6 +182,62 @@ void Shrinker::Calm(Purpose purpose) {
   if (Minimise(made->kept.size(), fails).size() > kKeptMax) best_ = before;
 }
 
+// Repeats until neither pass removes anything. Only then is every remaining event and operation
+// necessary.
+void Shrinker::DropUntilMinimal() {
+  for (size_t before = Size() + 1; Size() < before && !stopped_;) {
+    before = Size();
+    DropOperations(kPairsMax);
+    DropEvents();
+  }
+}
+
+void Shrinker::Measure() {
+  step_ = "robustness";
+  if (best_.robustness.runs > 0) return;
+  Robustness measured;
+  while (measured.runs < kTimings) {
+    if (!MayRun()) return;
+    RunSettings settings;
+    settings.variation = {.number = ++measured.runs, .stretch_max = kTimingStretchMax};
+    measured.failed += FailsAlike(best_, Rerun(best_, std::move(settings))) ? 1 : 0;
+    ShowProgress();
+  }
+  best_.robustness = measured;
+}
+
+// Among cases with the same faults and operations, takes the one that survives most changes of
+// timing. A case is fragile if it ends just after its failure, if it lists random choices by their
+// exact times, or if a fault is at the edge of the interval in which it does harm.
+void Shrinker::PreferRobust() {
+  Measure();
+  const uint32_t at_first = best_.robustness.failed;
+  const uint64_t last_run = runs_ + kRobustRunsMax;
+  const auto consider = [&](const std::optional<FailureCase>& candidate) {
+    const FailureCase before = best_;
+    if (!candidate.has_value() || before.robustness.failed == kTimings || runs_ >= last_run) return;
+    if (Try(*candidate)) Measure();
+    // One more failing run may be luck.
+    if (best_.robustness.failed <= before.robustness.failed + 1) best_ = before;
+  };
+  if (best_.until.has_value()) consider(WithLaterEnd(best_));
+  const std::unique_ptr<Case> given = best_.scenario->Clone();
+  for (const Restriction& listed : given->restrictions()) {
+    if (listed.kept.empty()) continue;
+    consider(Changed(best_, [&](Case& c) {
+      std::erase_if(c.restrictions(),
+                    [&](const auto& one) { return one.purpose == listed.purpose; });
+    }));
+  }
+  for (size_t i = given->faults().size(); i-- > 0 && !stopped_;) {
+    for (const int us : {-100, 100, -1000, 1000})
+      consider(WithMovedFault(best_, i, Microseconds(us)));
+  }
+  if (best_.robustness.failed == at_first) return;
+  DropUntilMinimal();
+  Measure();
+}
+
 size_t Shrinker::Size() const {
   const CaseSize size = SizeOf(*best_.scenario);
   return size.faults + size.operations + size.choices;
@@ -192,13 +266,8 @@ ShrinkResult Shrinker::Run() {
     DropEvents();
     if (round > 0 && Size() == before) break;
   }
-  // Repeat until neither pass removes anything. Only then is every remaining event and operation
-  // necessary.
-  for (size_t before = Size() + 1; Size() < before && !stopped_;) {
-    before = Size();
-    DropOperations(kPairsMax);
-    DropEvents();
-  }
+  DropUntilMinimal();
+  PreferRobust();
   return {std::move(best_), runs_, !stopped_};
 }
 

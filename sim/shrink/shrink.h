@@ -31,7 +31,8 @@ struct ShrinkResult {
 };
 
 // Searches for a smaller case that fails in the same oracle as `failing`, and returns the smallest
-// one found. REQUIRES: the case fails (as returned by Capture).
+// one found. Among cases of that size it prefers a robust one, and if it finishes, it sets
+// FailureCase::robustness. REQUIRES: the case fails (as returned by Capture).
 ShrinkResult Shrink(FailureCase failing, ShrinkOptions options = {});
 
 }  // namespace paxosstore::sim

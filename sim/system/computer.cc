@@ -61,9 +61,9 @@ void Computer::StartProcess() {
   started_ = command_;
   system_ = std::make_unique<SimSystem>(this, &stream_stack(), processors_, started_.environment,
                                         started_.on_log);
-  if (simulation_->tracing()) {
-    simulation_->Trace(
-        absl::StrCat(name(), " runs ", started_.name, " ", absl::StrJoin(started_.arguments, " ")));
+  if (simulation_->observed()) {
+    simulation_->Remark(
+        node_, absl::StrCat("runs ", started_.name, " ", absl::StrJoin(started_.arguments, " ")));
   }
   Spawn([this] {
     const int code = started_.program(*system_, started_.arguments);
@@ -78,7 +78,7 @@ void Computer::End(std::optional<int> code) {
   const bool refused = code.value_or(0) != 0 && !serving_ && (in_cluster || restarts);
   const std::string why = started_.name + (code.has_value() ? absl::StrCat(" exits with ", *code)
                                                             : " is ended by a signal");
-  if (!in_cluster && simulation_->tracing()) simulation_->Trace(name() + " " + why);
+  if (!in_cluster) simulation_->Remark(node_, why);
   simulation_->Exit(node_, why, refused, restarts);
   simulation_->queue().Pause(actor_);  // No other event of the process may run before its end.
 }

@@ -2,6 +2,8 @@
 #include <paxsim/check.h>
 
 #include <cassert>
+#include <cstdarg>
+#include <cstdio>
 
 #include "sim/test/sim.h"
 
@@ -21,6 +23,17 @@ void paxsim_sometimes(const char* name) {
 
 int paxsim_buggify(const char* name) {
   return paxosstore::internal_buggify::Fires(paxosstore::BuggifyPoint(name));
+}
+
+void paxsim_log(const char* file, int line, const char* format, ...) {
+  paxsim::Process* const process = paxsim::Process::Current();
+  if (process == nullptr || !process->simulation().observed()) return;
+  char text[1024];
+  va_list values;
+  va_start(values, format);
+  std::vsnprintf(text, sizeof(text), format, values);
+  va_end(values);
+  process->simulation().Decide(process->id(), {file, line, format}, {}, text);
 }
 
 void paxsim_count(const char* name, uint64_t amount) {

@@ -7,7 +7,7 @@
 namespace paxsim {
 namespace {
 
-constexpr Purpose kOperation("operation");
+constexpr Purpose kOperation = Purpose("operation").DefiningOperations();
 
 }  // namespace
 
@@ -55,7 +55,8 @@ void Client::OnCallEnded(NodeId to, Moment sent, const Envelope& request) {
 void Client::BeginRequest(std::string command) {
   ++totals_->begun;
   refused_ = attempted_ = false;
-  request_began_ = simulation_->now();
+  request_ = totals_->requests.size();
+  totals_->requests.push_back({simulation_->now()});
   if (simulation_->tracing()) simulation_->Trace(name() + " begins " + command);
   if (trace_ == nullptr) return;
   traced_ = trace_->operations.size();
@@ -71,10 +72,12 @@ void Client::EndRequest(std::optional<std::string> reply) {
   using End = TracedOperation::End;
   refused_ = refused_ && !reply.has_value();
   const End end = reply.has_value() ? End::kOk : refused_ ? End::kNotDone : End::kUnknown;
+  RequestTime& time = totals_->requests[request_];
+  time = {time.began, simulation_->now(), reply.has_value()};
   totals_->not_done += refused_ ? 1 : 0;
   if (reply.has_value()) {
     ++totals_->answered;
-    totals_->newest_answered = std::max(totals_->newest_answered, std::optional(request_began_));
+    totals_->newest_answered = std::max(totals_->newest_answered, std::optional(time.began));
     // Code that is not deterministic may differ only in its answers.
     simulation_->hash().MixNote(actor_, paxosstore::HashOfName(*reply));
   }

@@ -11,6 +11,7 @@
 #include <type_traits>
 
 #include "sim/process/node.h"
+#include "sim/run/latency_bound.h"
 #include "sim/test/options.h"
 
 namespace paxsim {
@@ -21,6 +22,7 @@ struct ClientTotals {
   // When the most recent acknowledged operation had begun; nullopt if there is none.
   std::optional<Instant> newest_answered;
   std::vector<ListedOperation> operations;  // in the order of their starts
+  std::vector<RequestTime> requests;        // in the order of their starts, like Trace::operations
 };
 
 class Client final : public Node {
@@ -104,7 +106,7 @@ class Client final : public Node {
   RandomStream choices_ = RandomStream::Calm();
   bool busy_ = false, refused_ = false;
   bool attempted_ = false;  // whether the current request has been passed to a node
-  Instant request_began_;
+  size_t request_ = 0;      // the index of the current request in ClientTotals::requests
   std::optional<size_t> traced_;
 };
 

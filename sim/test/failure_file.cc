@@ -150,6 +150,11 @@ struct Binder {
     std::ranges::sort(restriction.kept);
     RefuseOtherFields();
   }
+  void Bind(Robustness& robustness) {
+    Field("failed", robustness.failed, true);
+    Field("runs", robustness.runs, true);
+    RefuseOtherFields();
+  }
   void Bind(FailureCase& failing, TestCase& test) {
     Field("seed", failing.seed, true);
     Field("oracle", failing.failure.oracle, true);
@@ -157,6 +162,8 @@ struct Binder {
     Field("failed_at", failing.failure.moment.time);
     Field("failed_event", failing.failure.moment.event);
     Field("trace_hash", failing.trace_hash);
+    Field("commit", failing.commit);
+    Field("robustness", failing.robustness);
     Field("until", failing.until);
     Field("continue_past", failing.continue_past);
     bool ext4 = test.options.disk == DiskProfile::kExt4;

@@ -68,6 +68,8 @@ struct Copier {
     (*this)(pair.first, pair.second);
   }
 
+  void Copy(WhyResult&) {}  // A run never sets Trace::why.
+
 // The structured binding fails to compile if a field is missing from the list.
 #define PAXSIM_COPY_FIELDS(Type, ...) \
   void Copy(Type& whole) {            \
@@ -76,23 +78,26 @@ struct Copier {
   }
   PAXSIM_COPY_FIELDS(TestOutcome, result, written_out, depends_on_disk, log, trace)
   PAXSIM_COPY_FIELDS(RunResult, failure, allowed, hash, events, ended_at, answered, unknown,
-                     not_done, faults, sometimes, counters, conditions, choices, log, latencies)
-  PAXSIM_COPY_FIELDS(Failure, oracle, what, moment)
+                     not_done, faults, sometimes, counters, conditions, choices, log, latencies,
+                     performance)
+  PAXSIM_COPY_FIELDS(Failure, oracle, what, moment, stack)
   PAXSIM_COPY_FIELDS(Restriction, purpose, kept)
   PAXSIM_COPY_FIELDS(Plan, faults, operations, restrictions, calm_time, variation)
   PAXSIM_COPY_FIELDS(Fault, at, kind, node, nodes, length, amount, links, least, detail, when,
                      lasts)
   PAXSIM_COPY_FIELDS(Condition, milestone, node, object, entry, times, delay, repeats)
-  PAXSIM_COPY_FIELDS(Trace, scenario, seed, replay, nodes, clients, end, failure, objects, messages,
-                     node_states, links, faults, syncs, states, notes, chosen, values, operations)
+  PAXSIM_COPY_FIELDS(Trace, scenario, seed, replay, commit, why, nodes, clients, end, failure,
+                     objects, messages, node_states, links, faults, syncs, states, notes, decisions,
+                     chosen, values, operations, events, timers, actor_machines, machines, zones)
   PAXSIM_COPY_FIELDS(TracedFailure, failure, node, object, entry, told, explanation, promise)
   PAXSIM_COPY_FIELDS(TracedMessage, sent, ended, end, duplicate, from, to, object, entry, text,
-                     family)
+                     family, background)
   PAXSIM_COPY_FIELDS(TracedNode, at, node, state, why)
   PAXSIM_COPY_FIELDS(TracedFault, at, injects, nodes, text)
   PAXSIM_COPY_FIELDS(TracedState, at, node, where, object, chosen, chosen_value, entry, promised,
                      accepted, value, what)
-  PAXSIM_COPY_FIELDS(TracedNote, at, node, is_state, text)
+  PAXSIM_COPY_FIELDS(TracedNote, at, node, is_state, text, topic, decisions_before)
+  PAXSIM_COPY_FIELDS(TracedDecision, at, node, object, text, source)
   PAXSIM_COPY_FIELDS(TracedChosen, at, object, entry, value, ballot)
   PAXSIM_COPY_FIELDS(TracedValue, id, text)
   PAXSIM_COPY_FIELDS(TracedOperation, client, name, sequence, object, command, reply, version,

@@ -85,8 +85,13 @@ void HistoryBase::Check(Judge& judge, Trace* trace) {
       traced.guilty |= traced.client == entry.client && traced.started.event == entry.event;
     }
   }
-  std::string picture = part.pieces.empty() ? "The first is " + ShowOperation(result.culprit, true)
-                                            : DrawTimeLine(evidence);
+  const uint32_t culprit = result.culprit;
+  evidence.culprit = {"c" + std::to_string(entries_[culprit].client), ShowOperation(culprit, true),
+                      SpanOf(culprit)};
+  traits_.clear();  // They hold only for the states that the recorded answers lead to.
+  evidence.legal = ToString(
+      FindLegalAnswers(*this, culprit, [&](StateId from) { return Specified(from, culprit); }));
+  std::string picture = DrawTimeLine(evidence);
   while (picture.ends_with('\n')) picture.pop_back();
   judge.Fail("linearizability",
              prefix + "no order of the operations explains their answers\n" + picture);

@@ -23,6 +23,7 @@
 #include <tuple>
 #include <vector>
 
+#include "sim/check/legal_answers.h"
 #include "sim/check/steps.h"
 #include "sim/test/client.h"
 
@@ -50,6 +51,8 @@ class HistoryBase : protected Steps {
   virtual size_t states() const = 0;
   virtual std::string ShowOperation(uint32_t operation, bool with_answer) const = 0;
   virtual std::string ShowState(StateId state) const = 0;
+  // Applies the operation to the model in the state `from`, and ignores the recorded answer.
+  virtual SpecifiedStep Specified(StateId from, uint32_t operation) = 0;
 
  private:
   struct Entry {
@@ -108,6 +111,11 @@ class History final : public HistoryBase {
     const auto& [operation, recorded] = calls_[number];
     const Answer answer = state.Apply(operation);
     return recorded.has_value() && !(*recorded == answer) ? kMismatch : Number(std::move(state));
+  }
+  SpecifiedStep Specified(StateId from, uint32_t number) override {
+    Model state = *states_[from];
+    const Answer answer = state.Apply(calls_[number].first);
+    return {Show(answer), Number(std::move(state))};
   }
   bool IsFull() const override { return states_.size() > kStatesMax; }
   std::string ShowOperation(uint32_t number, bool with_answer) const override {

@@ -6,6 +6,8 @@
 
 #include "sim/faults/planner.h"
 #include "sim/process/guard.h"
+#include "sim/run/stated_oracles.h"
+#include "sim/streams/segment.h"
 
 namespace paxsim {
 namespace {
@@ -45,6 +47,9 @@ class PayloadRecorder final : public Recorder {
     const auto* const described = dynamic_cast<const DescribedPayload*>(frame.get());
     message->text = TextOf(*frame);
     message->family = described == nullptr ? message->text : described->family();
+    const auto* const segment = dynamic_cast<const paxosstore::sim::Segment*>(described);
+    message->background =
+        segment != nullptr && segment->kind == paxosstore::sim::Segment::Kind::kAck;
   }
 };
 
@@ -56,6 +61,7 @@ struct Sim::Description {
   Duration fault_time = Seconds(10);
   std::vector<std::pair<FaultKind, std::function<void(const Fault&)>>> handlers;
   std::vector<Oracle> always, after_healing, finally;
+  std::vector<LatencyBound> latency_bounds;
   std::vector<std::function<void()>> workloads;  // each starts the operations of one client
 };
 
@@ -66,7 +72,8 @@ struct Sim::Running {
   std::map<uint32_t, uint64_t> operations_done;  // the number of calls of Do for each client
   Duration calm_time;
   bool clients_stopped = false;
-  std::string_view oracle;  // the name of the oracle that is being evaluated
+  std::map<std::string, bool> windows;  // whether the window of each latency bound had a request
+  std::string_view oracle;              // the name of the oracle that is being evaluated
 };
 
 Sim::Sim(uint64_t seed, Options options, Plan plan, RunSettings settings)
@@ -80,6 +87,8 @@ Sim::Sim(uint64_t seed, Options options, Plan plan, RunSettings settings)
   if (settings_.trace) set_trace(settings_.trace);
   if (settings_.choices) decisions_.Record();
   for (const Restriction& restriction : plan_.restrictions) decisions_.Restrict(restriction);
+  if (settings_.variation) decisions_.Vary(*settings_.variation, &queue_);
+  if (settings_.last_event) StopAfter(*settings_.last_event);
   std::vector<std::string> known = options_.continue_past;
   known.insert(known.end(), settings_.continue_past.begin(), settings_.continue_past.end());
   judge_.ContinuePast(std::move(known));
@@ -185,6 +194,13 @@ void Sim::AfterHealing(std::string name, Duration limit, Predicate condition) {
 
 void Sim::Finally(std::string name, Predicate condition) {
   Describe("Finally").finally.push_back({std::move(name), std::move(condition)});
+}
+
+void Sim::Latency(const LatencyBound& bound) {
+  if ((bound.within.ns <= 0 && bound.gap_max.ns <= 0) || bound.share.numerator == 0 ||
+      bound.share.numerator > bound.share.denominator)
+    Die("misuse", "Sim::Latency needs `within` or `gap_max`, and a share above 0 and up to 1");
+  Describe("Latency").latency_bounds.push_back(bound);
 }
 
 void Sim::Begin() {
@@ -347,6 +363,7 @@ void Sim::Run() {
     }
   });
   CheckHistories();
+  CheckLatencies();
   if (judge_.failed()) EndRun();
   finished_ = true;
 }
@@ -375,6 +392,16 @@ void Sim::CheckHistories() {
     RunCheck([&] { history->Check(judge_, settings_.recording); });
 }
 
+void Sim::CheckLatencies() {
+  for (const LatencyBound& bound : description_->latency_bounds) {
+    const LatencyVerdict verdict = CheckLatencyBound(bound, totals_.requests, now());
+    running_->windows[verdict.condition] = verdict.has_requests;
+    if (verdict.violation.empty() || judge_.failed()) continue;
+    Fail(kLatencyBoundName, verdict.violation);
+    if (auto* const trace = settings_.recording) trace->operations[verdict.request].guilty = true;
+  }
+}
+
 void Sim::EndRun() {
   CheckHistories();
   const std::optional<Failure>& failure = judge_.failure();
@@ -392,6 +419,9 @@ RunResult Sim::Result() {
   result.answered = totals_.answered;
   result.not_done = totals_.not_done;
   result.unknown = totals_.begun - totals_.answered - totals_.not_done;
+  result.performance = {network_.total().sent, network_.total().bytes, disk_counters().syncs,
+                        disk_counters().bytes_written, SummarizeLatencies(totals_.requests, now())};
+  if (running_ != nullptr) result.conditions = running_->windows;
   if (running_ != nullptr) result.faults = running_->injector->counts();
   for (const FaultKind kind : BuiltInFaultKinds()) {
     if (!Injects(kind)) result.faults.erase(std::string(kind.name()));
@@ -418,7 +448,7 @@ RunResult Sim::Result() {
   if (paxosstore::sim::Trace* const trace = settings_.recording) {
     trace->seed = seed_;
     trace->clients = static_cast<uint32_t>(machines_.size() - nodes().size());
-    trace->end = moment();
+    if (running_ != nullptr) running_->recorder->RecordEnd();
     if (result.failure.has_value()) trace->failure.emplace().failure = *result.failure;
   }
   return result;
@@ -432,9 +462,10 @@ Plan Sim::WrittenOut() const {
     return fault.at > Instant() + description_->fault_time;
   });
   // Without operations there would never be progress, so a failure of progress keeps them all.
+  // A latency bound is a statement about the whole load too.
   const std::string oracle = judge_.failure().value_or(Failure()).oracle;
   if (description_->workloads.empty() || oracle == kProgressAfterHealing ||
-      oracle == kSomethingAcknowledged)
+      oracle == kSomethingAcknowledged || oracle == kLatencyBoundName)
     return plan;
   plan.operations = totals_.operations;
   std::erase_if(*plan.operations, [this](const ListedOperation& operation) {

@@ -129,6 +129,9 @@ class Sim final : public Simulation {
   void AfterHealing(std::string name, Duration limit, Predicate condition);
   // Checks `condition` at the end of the run.
   void Finally(std::string name, Predicate condition);
+  // Checks at the end of the run that the recorded requests of the clients have kept `bound`, such
+  // as {.share = {99, 100}, .within = Milliseconds(50)}.
+  void Latency(const LatencyBound& bound);
   // Returns a new history that is checked against Model at the end of the run. Use one for each
   // independent object, with its name.
   template <typename Model>
@@ -189,6 +192,7 @@ class Sim final : public Simulation {
   void RunClient(Client& client, const std::function<void(Client&)>& operation, Duration think);
   void RunCalmPhase();
   void CheckHistories();
+  void CheckLatencies();
   // Returns the violation that `oracle` finds, or "".
   std::string Evaluate(const Oracle& oracle);
   // Fails the run because of `death`, and names the process or the oracle that has died.

@@ -6,6 +6,7 @@
 #include "sim/process/guard.h"
 #include "sim/shrink/minimise.h"
 #include "sim/test/forked_run.h"
+#include "sim/trace/story_text.h"
 
 namespace paxsim {
 namespace {
@@ -26,6 +27,8 @@ TestOutcome TestCase::ExecuteHere(uint64_t seed, RunSettings settings) const {
       body_(sim);
       if (!sim.finished()) sim.Fail("misuse", "the test has not called sim.Run()");
     } catch (const RunEnded&) {
+    } catch (const LastEventReached&) {
+      Process::LeaveEvent();
     } catch (const std::exception&) {
       throw;
     } catch (...) {
@@ -115,26 +118,11 @@ std::string TestCase::NameDiskProfile(uint64_t seed, RunSettings settings,
 
 std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& settings,
                                              size_t lines_max) const {
-  RunSettings tracing = settings;
-  tracing.trace = [](const std::string&) {};
-  const TestOutcome outcome = Execute(seed, tracing);
-  // Messages are the most numerous events, so in a long story only the last ones are kept. Faults
-  // are always kept.
-  std::vector<std::string> story;
-  size_t messages = 0, others = 0;
-  for (auto line = outcome.log.rbegin(); line != outcome.log.rend(); ++line) {
-    if (line->find(" ACK ") != line->npos)
-      continue;  // Acknowledgements of stream segments explain nothing.
-    const bool is_fault = line->find(" fault: ") != line->npos;
-    const bool is_message = line->find(" -> ") < line->find(':');
-    const bool fits = is_message ? ++messages <= lines_max / 3
-                                 : is_fault || ++others <= lines_max - lines_max / 3;
-    if (fits || outcome.log.size() <= lines_max) story.push_back(*line);
-  }
-  if (story.size() < outcome.log.size())
-    story.push_back("(" + std::to_string(outcome.log.size() - story.size()) +
-                    " earlier events are left out)");
-  std::ranges::reverse(story);
+  Trace trace;
+  RunSettings recorded = settings;
+  recorded.recording = &trace;
+  const TestOutcome outcome = Execute(seed, recorded);
+  std::vector<std::string> story = paxosstore::sim::StoryText(trace, lines_max);
   if (!outcome.result.failure.has_value()) return story;
   if (outcome.result.failure->oracle == kProcessDied)
     story.push_back("There is no story, because " + outcome.result.failure->what + ".");
@@ -143,7 +131,8 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
         "The operations of the clients are not listed or shrunk, because progress needs them.");
   if (outcome.depends_on_disk)
     story.push_back(NameDiskProfile(seed, settings, *outcome.result.failure));
-  if (messages > 0) {
+  if (std::ranges::count(trace.events, paxosstore::sim::EventKind::kFrame,
+                         &paxosstore::sim::EventRecord::kind) > 0) {
     story.push_back(options.ordered_links
                         ? "Links: ordered. The failure needs no duplicated or reordered message."
                         : "Links: datagrams, which may be duplicated and reordered.");

@@ -1,2 +1,4 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-paxosstore_library(sim_trace PLANTED SOURCES recorder.cc LINK sim_faults)
+paxosstore_library(sim_trace PLANTED
+  SOURCES causes.cc recorder.cc story.cc story_focus.cc story_text.cc trace_lines.cc
+  LINK sim_faults absl::str_format absl::strings)

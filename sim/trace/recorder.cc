@@ -23,6 +23,7 @@ Recorder::~Recorder() { Install(nullptr); }
 void Recorder::Install(Recorder* recorder) {
   simulation_->network().set_observer(recorder);
   simulation_->set_node_observer(recorder);
+  simulation_->queue().RecordInto(recorder == nullptr ? nullptr : &trace_->events);
   for (const NodeId node : simulation_->nodes()) {
     for (Host* host : simulation_->hosts(node)) {
       owners_[host->actor()] = node;
@@ -85,6 +86,36 @@ void Recorder::OnNode(NodeId node, NodeChange change, std::string_view why) {
   if (state == State::kDown && states_[node] == State::kDown) return;
   AddState(node, state, InWords(change, why));
   if (state == State::kDown) OnProcessEnded(node);
+}
+
+ObjectIndex Recorder::Number(std::string_view object) {
+  const auto next = static_cast<ObjectIndex>(trace_->objects.size());
+  const auto [it, added] = objects_.try_emplace(std::string(object), next);
+  if (added) trace_->objects.emplace_back(object);
+  return it->second;
+}
+
+void Recorder::OnRemark(NodeId machine, Topic topic, std::string text) {
+  trace_->notes.push_back({simulation_->moment(), machine, /*is_state=*/false, std::move(text),
+                           topic, trace_->decisions.size()});
+}
+
+void Recorder::OnDecision(NodeId machine, std::string_view object, std::string text,
+                          std::string source) {
+  trace_->decisions.push_back({simulation_->moment(), machine,
+                               object.empty() ? kNoObject : Number(object), std::move(text),
+                               std::move(source)});
+}
+
+void Recorder::RecordEnd() {
+  trace_->end = simulation_->moment();
+  trace_->timers = simulation_->queue().PendingTimers();
+  trace_->actor_machines = simulation_->actor_machines();
+  for (const NodeId machine : trace_->actor_machines) {
+    if (machine == NodeId()) continue;
+    if (trace_->machines.size() < machine.value()) trace_->machines.resize(machine.value());
+    trace_->machines[machine.value() - 1] = simulation_->NameOfMachine(machine);
+  }
 }
 
 void Recorder::OnFault(const Fault& fault) {

@@ -1,6 +1,7 @@
 // Records in a Trace what the machines of a Simulation do: messages, blocked links, syncs, starts
-// and stops, and faults. A recorded run has the same trace hash as one that is not recorded. Things
-// that began before the recorder was created are not in the trace.
+// and stops, faults, decisions, remarks, and the cause of each event. A recorded run has the same
+// trace hash as one that is not recorded. Things that began before the recorder was created are not
+// in the trace.
 #ifndef PAXOSSTORE_SIM_TRACE_RECORDER_H_
 #define PAXOSSTORE_SIM_TRACE_RECORDER_H_
 
@@ -31,6 +32,10 @@ class Recorder : private NetworkObserver,
 
   // Returns the observer to pass to Injector::set_observer.
   FaultObserver* faults() { return this; }
+  // Returns the index of `object` in Trace::objects, adding the object if it is new.
+  ObjectIndex Number(std::string_view object);
+  // Completes the trace with the end of the run, the machines and their pending timers.
+  void RecordEnd();
 
  protected:
   // Fills in the text of `*message`, and whatever else only the program knows about `frame`.
@@ -46,6 +51,9 @@ class Recorder : private NetworkObserver,
   void OnSyncAsked(ActorId disk, SyncNumber number) override;
   void OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) override;
   void OnNode(NodeId node, NodeChange change, std::string_view why) override;
+  void OnRemark(NodeId machine, Topic topic, std::string text) override;
+  void OnDecision(NodeId machine, std::string_view object, std::string text,
+                  std::string source) override;
   void OnFault(const Fault& fault) override;
   void OnHeal() override;
 
@@ -63,6 +71,7 @@ class Recorder : private NetworkObserver,
   std::map<std::pair<ActorId, SyncNumber>, size_t> open_syncs_;
   std::map<ActorId, NodeId> owners_;            // the node of each disk
   std::map<NodeId, TracedNode::State> states_;  // the last recorded state of each node
+  std::map<std::string, ObjectIndex> objects_;
 };
 
 }  // namespace paxosstore::sim

@@ -13,8 +13,11 @@
 
 #include "core/base/ids.h"
 #include "sim/disk/sync_observer.h"
+#include "sim/kernel/event_record.h"
 #include "sim/kernel/judge.h"
+#include "sim/machines/node_observer.h"
 #include "sim/network/network_observer.h"
+#include "sim/trace/why_result.h"
 
 namespace paxosstore::sim {
 
@@ -39,6 +42,8 @@ struct TracedMessage {
   // The kind of the message, such as "AppendEntries", by which the page colours and filters
   // messages.
   std::string family;
+  // Whether stories leave the message out, such as a heartbeat or an acknowledgement of TCP.
+  bool background = false;
 };
 
 // The state of a node (down, starting, serving or paused) from `at` until the node's next
@@ -99,9 +104,21 @@ struct TracedState {
 // Free text about a node: its state from `at` on, or a remark on something that it has just done.
 struct TracedNote {
   Moment at;
-  NodeId node;
+  NodeId node;  // A remark may also be about a machine outside the cluster, or about none (0).
   bool is_state = false;
   std::string text;
+  Topic topic = Topic::kGeneral;
+  // The size of Trace::decisions at this moment, which orders notes and decisions within an event.
+  size_t decisions_before = 0;
+};
+
+// A decision that a node has recorded (core/base/decision.h).
+struct TracedDecision {
+  Moment at;
+  NodeId node;
+  ObjectIndex object = kNoObject;
+  std::string text;    // continues the name of the node, such as "rejects ballot 2.1"
+  std::string source;  // the place in the code, as "file:line"
 };
 
 // Records that a log entry has become chosen: a majority of the replicas has durably accepted its
@@ -178,7 +195,9 @@ struct TracedFailure {
 struct Trace {
   std::string scenario;
   uint64_t seed = 0;
-  std::string replay;  // the command that repeats the run
+  std::string replay;            // the command that repeats the run
+  std::string commit;            // the commit of the program that made the run; may be empty
+  std::optional<WhyResult> why;  // set only by `paxsim why`
   uint32_t nodes = 0;
   uint32_t clients = 0;
   Moment end;
@@ -191,11 +210,18 @@ struct Trace {
   std::vector<TracedSync> syncs;
   std::vector<TracedState> states;
   std::vector<TracedNote> notes;
+  std::vector<TracedDecision> decisions;
   std::vector<TracedChosen> chosen;
   // The contents of all proposal ids that the trace mentions, in the order in which they were first
   // seen.
   std::vector<TracedValue> values;
   std::vector<TracedOperation> operations;
+  // All events, indexed by their numbers. It is empty for a run without an event queue.
+  std::vector<EventRecord> events;
+  std::vector<EventRecord> timers;     // the timers that are pending at the end, earliest first
+  std::vector<NodeId> actor_machines;  // see Simulation::actor_machines
+  // The names of all machines and the zones of the nodes, from id 1 on. Both lists may be empty.
+  std::vector<std::string> machines, zones;
 };
 
 }  // namespace paxosstore::sim

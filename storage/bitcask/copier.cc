@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage::bitcask {
@@ -23,6 +24,8 @@ uint64_t Copier::CopyGroup() {
   }
   const uint64_t first = place.offset + engine_log::kGroupHeaderBytes;
   if (!header.has_value() || !segments_->Read(segment_, first, header->payload, &payload_).ok()) {
+    DECISION(kWholeNode, "cannot read the group at offset {} of segment {} to merge it",
+             place.offset, segment_);
     met_damage_ = true;
     at_ = end_;
     return 0;
@@ -53,6 +56,9 @@ void Copier::GatherOps(const Object& object, const Record& record, Needed& neede
     if (!here && !(state.live && PLANTED_BUG(kBitcaskMergeOverwrites))) return;
     const bool hides = MayHide(state.origin) && !PLANTED_BUG(kBitcaskTombstoneDropped);
     if (!state.live && !hides && !object.index->held()) {
+      DECISION(object.name(),
+               "drops the tombstone of element {} from segment {}; its value was in segment {}",
+               element->name(), segment_, state.origin);
       needed.forgotten.push_back(element);
       return;
     }
@@ -76,6 +82,8 @@ void Copier::Copy(Object& object, const Needed& needed) {
   recorder_.Begin(RecordWriter::FootBytesMax(object) + needed.bytes);
   for (const auto& [element, value] : needed.elements) {
     const Element::State state = element->state();
+    DECISION(object.name(), "copies element {} out of segment {}; the index has it in segment {}",
+             element->name(), segment_, state.segment);
     CHECK_EQ(state.segment, segment_);  // not overwritten since
     if (state.live) {
       recorder_.CopyPut(object, element, value);

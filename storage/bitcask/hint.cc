@@ -2,6 +2,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage::bitcask {
@@ -22,6 +23,8 @@ std::optional<std::string_view> NextBlock(std::string_view file, SegmentNumber s
   const std::string_view payload = in.BytesFixed32();
   if (!in.ok()) return std::nullopt;
   const bool sound = crc == BlockCrc(segment, *at, payload);
+  DECISION_IF(!sound, kWholeNode, "finds a wrong checksum at offset {} of the hint of segment {}",
+              *at, segment);
   if (!sound && !PLANTED_BUG(kBitcaskHintUnchecked)) return std::nullopt;
   *at += kBlockHeaderBytes + payload.size();
   return payload;

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/status_macros.h"
 #include "storage/bitcask/hint.h"
 #include "storage/engine_log/careful_read.h"
@@ -33,6 +34,8 @@ class Loader {
     for (Object* object : directory_->objects()) {
       if (!directory_->FinishObject(*object)) loaded_.given_up.emplace_back(object->name());
     }
+    DECISION_IF(!loaded_.given_up.empty(), kWholeNode,
+                "gives up the objects {}, which are incomplete in Bitcask", loaded_.given_up);
     return std::move(loaded_);
   }
 
@@ -59,6 +62,7 @@ class Loader {
     const auto header =
         ReadHint(bytes, number, [&](const HintEntry& record) { directory_->Load(number, record); });
     if (!header.has_value()) return false;
+    DECISION(kWholeNode, "loads Bitcask segment {} from its hint", number);
     segment.end = header->end;
     loaded_.hints.files[number] = bytes.size();
     return true;

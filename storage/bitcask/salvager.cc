@@ -1,6 +1,7 @@
 #include "storage/bitcask/salvager.h"
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 
 namespace paxosstore::storage::bitcask {
 namespace {
@@ -44,6 +45,7 @@ bool Salvager::MoveElements(Object& object, int64_t* budget) {
     if (element->state().segment != segment_) continue;
     *budget -= element->state().length;
     if (MoveElement(object, element)) continue;
+    DECISION(object.name(), "gives up its elements: one in segment {} is unreadable", segment_);
     give_up_(object);
     return true;
   }

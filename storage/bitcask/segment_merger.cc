@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage::bitcask {
@@ -126,6 +127,8 @@ bool SegmentMerger::Begin() {
     owed_ = std::min(owed_, OwedMax());
     return false;
   }
+  DECISION(kWholeNode, "merges Bitcask segment {}, which has {} live bytes", victim_,
+           directory_->WeightOf(victim_).live);
   if (directory_->WeightOf(victim_).none()) {
     AllCopied();
   } else {
@@ -139,6 +142,7 @@ void SegmentMerger::Copy() {
   owed_ -= std::min(owed_, copier_.CopyGroup());
   if (!copier_.done()) return;
   if (!copier_.met_damage()) return AllCopied();
+  DECISION(kWholeNode, "salvages the damaged Bitcask segment {}", victim_);
   segments_->Find(victim_)->damaged = true;
   salvager_.Begin(victim_);
   phase_ = Phase::kSalvaging;
@@ -152,6 +156,9 @@ void SegmentMerger::AllCopied() {
 }
 
 void SegmentMerger::Free() {
+  DECISION(kWholeNode,
+           "frees Bitcask segment {}: its copies end in group {}, and group {} is durable", victim_,
+           free_after_, writer_->durable());
   phase_ = Phase::kFreeing;
   hints_->Remove(victim_);
   segments_->Free(victim_, [this](const absl::Status& durable) {

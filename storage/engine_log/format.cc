@@ -4,6 +4,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/log/store_files.h"
 
@@ -57,6 +58,9 @@ std::optional<GroupHeader> DecodeGroupHeader(std::string_view bytes, LogMark mar
   if (crc != Crc32c(in.rest())) return std::nullopt;
   const bool segment = SegmentNumber(in.Fixed32()) == place.segment;
   const bool offset = in.Fixed32() == place.offset;
+  DECISION_IF(offset && !segment, kWholeNode,
+              "finds a group of another segment at offset {} of engine segment {}", place.offset,
+              place.segment);
   if (!offset || (!segment && !PLANTED_BUG(kEngineStaleGroupRead))) return std::nullopt;
   return GroupHeader{place, in.Fixed32()};
 }

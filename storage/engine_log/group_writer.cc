@@ -5,6 +5,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "storage/log/slot.h"
@@ -90,6 +91,7 @@ void GroupWriter::Prepare() {
 bool GroupWriter::AwaitRoom(const absl::Status& written, void (GroupWriter::*again)()) {
   if (!absl::IsResourceExhausted(written) || PLANTED_BUG(kFullDiskEndsEngine)) return false;
   SOMETIMES(kEngineAwaitedRoom);
+  DECISION(kWholeNode, "waits for disk space for the engine's log: {}", written);
   executor_->After(options_.retry_after, alive_.Guard([this, again] { (this->*again)(); }));
   return true;
 }
@@ -131,6 +133,8 @@ void GroupWriter::OnSynced(const absl::Status& synced) {
   const Group group = std::exchange(flying_, Group());
   CHECK_EQ(group.number, durable_ + 1);
   durable_ = group.number;
+  DECISION(kWholeNode, "has group {} of the engine's log on disk, in segment {} up to offset {}",
+           group.number, group.segment, group.end());
   last_ = group.segment;
   segment->end = group.end();
   CheckInvariants();
@@ -154,6 +158,7 @@ void GroupWriter::AnswerWaiters() {
 void GroupWriter::Fail(const absl::Status& error) {
   if (!error_.ok()) return;
   error_ = error;
+  DECISION(kWholeNode, "stops the engine's log: {}", error);
   executor_->Post(alive_.Guard([this] {
     const std::weak_ptr<char> watch = alive_.Watch();
     events_.failed(error_);

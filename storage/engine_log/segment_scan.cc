@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage::engine_log {
@@ -41,12 +42,18 @@ SegmentScan ScanSegment(std::string_view bytes, LogMark mark, SegmentNumber segm
     const bool torn = next >= bytes.size();
     if (!torn) scan.damaged = true;
     if (!torn || PLANTED_BUG(kEngineTornTailAccepted)) {
+      DECISION(kWholeNode,
+               "takes what is readable of the damaged group at offset {} of engine segment {} (it "
+               "is the last: {})",
+               offset, segment, torn);
       read(offset, next);
       reader.Take();
       scan.taken_end = next;
     }
     offset = next;
   }
+  DECISION(kWholeNode, "recovers engine segment {} up to offset {} (damaged: {})", segment,
+           scan.taken_end, scan.damaged);
   return scan;
 }
 

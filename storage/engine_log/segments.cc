@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/log/quarantine.h"
@@ -33,6 +34,8 @@ Segment* Segments::Find(SegmentNumber number) {
 // last one; of names, any.
 absl::Status Segments::RewriteTail(const Tail& tail) {
   if (tail.bytes.empty() || PLANTED_BUG(kEngineTailNotRewritten)) return absl::OkStatus();
+  DECISION(kWholeNode, "rewrites the last {} bytes of engine segment {}, which may not be durable",
+           tail.bytes.size(), tail.place.segment);
   return Find(tail.place.segment)->file->WriteAt(tail.place.offset, tail.bytes);
 }
 
@@ -54,6 +57,8 @@ void Segments::Start(const Tail& tail, Done done) {
 
 void Segments::OnFoundDurable() {
   started_ = true;
+  DECISION_IF(!table_.empty(), kWholeNode,
+              "takes the {} recovered segments of the engine's log for durable", table_.size());
   for (const std::string& name : std::exchange(rubbish_, {})) {
     static_cast<void>(disk_->Remove(name));  // it is in nobody's way
   }
@@ -73,6 +78,7 @@ void Segments::Prepare(SegmentNumber number, Done done) {
     if (was_free) free_.push_back({prepared_.name, prepared_.bytes});
     return std::move(done)(WithFile(prepared_.name, named));
   }
+  DECISION(kWholeNode, "begins engine segment {} in file {}", number, prepared_.name);
   prepared_.name = name;
   disk_->SyncDirectory(
       alive_.Guard([this, number, done = std::move(done)](const absl::Status& durable) mutable {

@@ -4,6 +4,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -72,6 +73,7 @@ void Cleaner::Step() {
     const SegmentNumber oldest = log_->segments().front().number;
     if (directory_->usage().live_bytes(oldest) == 0) {
       SOMETIMES(kCleanerFoundNothingLive);
+      DECISION(kWholeNode, "finds nothing live in log segment {}", oldest);
       FinishSegment();
       continue;
     }
@@ -100,6 +102,9 @@ bool Cleaner::FreeIfDone() {
     SOMETIMES(kCleanerWaited);
     return false;
   }
+  DECISION(kWholeNode,
+           "frees log segment {}: its copies end at record {}, and record {} is durable",
+           log_->segments().front().number, free_after_, log_->durable());
   log_->FreeOldest(*std::exchange(free_after_, std::nullopt));
   directory_->usage().FreeBefore(log_->segments().front().number);
   return true;
@@ -134,6 +139,7 @@ absl::Status Cleaner::CopySome(uint64_t step) {
 absl::Status Cleaner::CopyByObject() {
   SOMETIMES(kCleanerMended);
   const SegmentNumber segment = log_->segments().front().number;
+  DECISION(kWholeNode, "cleans the damaged log segment {} object by object", segment);
   for (uint64_t i = 0; i < directory_->size(); ++i) {
     Directory::Object& object = directory_->object(i);
     directory_->ReleaseIn(object, segment);
@@ -174,6 +180,8 @@ void Cleaner::CopyIfKept(const RecordView& record, std::string_view object, Entr
   Directory::Object* found = directory_->Find(object);
   const Location* kept = found == nullptr ? nullptr : directory_->kept(*found).Find(entry);
   if (kept == nullptr || *kept != record.location) return;
+  DECISION(object, "copies the kept entry {} out of log segment {}", entry,
+           record.location.segment);
   scratch_.clear();
   EncodeKept({object, entry, value}, scratch_);
   directory_->Keep(*found, {entry, log_->Append(RecordType::kKept, scratch_, Done())});
@@ -193,6 +201,9 @@ absl::Status Cleaner::CopyState(const RecordView& record) {
     return absl::OkStatus();
   }
   SOMETIMES(kCleanerMovedObject);
+  DECISION(state->object, "moves its state out of log segment {}: entry {}, promise {}, vote {}",
+           record.location.segment, object->state().chosen, object->state().promised,
+           object->state().accepted);
   if (PLANTED_BUG(kCleanerCopiesOldState)) {
     directory_->Update(*object, StateOf(*state, record.location));
   }
@@ -215,6 +226,8 @@ absl::Status Cleaner::CopyObject(Directory::Object& object) {
   RETURN_IF_ERROR(Inside(name, state.chosen, state.chosen_value, &chosen, &copy.chosen_value));
   RETURN_IF_ERROR(
       Inside(name, state.chosen.Next(), state.accepted_value, &accepted, &copy.accepted_value));
+  DECISION(name, "writes a copy of its state: entry {}, promise {}, vote {}", copy.chosen,
+           copy.promised, copy.accepted);
   scratch_.clear();
   EncodeState(copy, scratch_);
   directory_->Update(object, StateOf(copy, log_->Append(RecordType::kSnapshot, scratch_, Done())));

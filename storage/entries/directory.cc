@@ -7,6 +7,7 @@
 #include "absl/strings/string_view.h"
 #include "boost/endian/conversion.hpp"
 #include "boost/sort/pdqsort/pdqsort.hpp"
+#include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
@@ -221,6 +222,8 @@ void Directory::KeepOrDrop(Object& object, const ObjectLogState& next) {
 }
 
 void Directory::Keep(Object& object, const KeptEntry& kept) {
+  DECISION(object.name(), "keeps entry {} for the engine, at offset {} of log segment {}",
+           kept.entry, kept.at.offset, kept.at.segment);
   const std::optional<Location> before = kept_[&object].Put(kept);
   object.keeps_ = true;
   if (PLANTED_BUG(kKeptNotLive)) return;
@@ -234,6 +237,9 @@ void Directory::Release(Object& object, EntryId upto) {
     state.chosen_value = ValueRef();
     Update(object, state);
   }
+  DECISION(object.name(),
+           "lets the log drop entries up to {}; the newest is {} (still has its value: {})", upto,
+           object.chosen_, object.chosen_value_.present());
   CHECK(object.chosen_value_.present() == (object.chosen_ > EntryId()));
   if (upto >= object.chosen_) object.newest_released_ = true;
   Drop(object, [upto](const KeptEntry& kept) { return kept.entry <= upto; });

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
@@ -95,6 +96,8 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   if (!blocks.has_value()) return std::nullopt;
   const auto may_apply = [this](const HintEntry& entry) { return MayApply(entry, *directory_); };
   if (wary_ && !ForEachEntry(*hint, *blocks, *directory_, may_apply)) return std::nullopt;
+  DECISION(kWholeNode, "recovers log segment {} from the hint for segment {}, records {} to {}",
+           segment.segment, hint->segment, hint->first, hint->last);
   const auto apply = [this](const HintEntry& entry) { return ApplyHintEntry(entry, *directory_); };
   misled_ = misled_ || !ForEachEntry(*hint, *blocks, *directory_, apply);
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};

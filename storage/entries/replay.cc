@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
 #include "storage/entries/state_record.h"
@@ -25,6 +26,9 @@ absl::Status Replay(const RecordView& view, Directory& directory) {
   if (view.type == RecordType::kIncarnation) return absl::OkStatus();
   if (view.type == RecordType::kKept) return ReplayKept(view, directory);
   const std::optional<StateRecord> record = DecodeState(view.payload);
+  DECISION_IF(!record.has_value(), kWholeNode,
+              "cannot decode the record at offset {} of log segment {}", view.location.offset,
+              view.location.segment);
   if (!record.has_value()) return absl::DataLossError("record is malformed");
   Directory::Object& object = directory.FindOrAdd(record->object);
   const ObjectLogState state = StateOf(*record, view.location);
@@ -51,6 +55,8 @@ absl::Status ReplayRecovering(const RecordView& view, Directory& directory, bool
     state.accepted_value = ValueRef();
   }
   state.recovering = true;
+  DECISION(record->object, "salvages entry {} from log segment {}, and marks it as recovering",
+           state.chosen, view.location.segment);
   directory.Update(object, state);
   return absl::OkStatus();
 }

@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -36,6 +37,8 @@ absl::StatusOr<ChainReader::Stop> ChainReader::ReadSegment(const Slot& slot,
       stop.offset = AlignGroup(group->header.end());
       continue;
     }
+    DECISION(kWholeNode, "stops reading log segment {} at offset {}, before record {}: {}",
+             header.segment, stop.offset, next_, stop.why);
     stop_ = stop.offset;
     return stop;
   }

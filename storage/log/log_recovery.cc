@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -137,6 +138,7 @@ absl::Status LogRecovery::ReadChain() {
        number = number.Next()) {
     const auto at = chain_.find(number);
     if (at == chain_.end()) {
+      DECISION(kWholeNode, "misses log segment {}", number);
       damages_.push_back({number, absl::OkStatus()});
       on_gap_();
       continue;
@@ -177,6 +179,9 @@ absl::Status LogRecovery::HearOthers() {
     const uint64_t until = nameless ? slot.bytes : kListenBytes;
     if (nameless) SOMETIMES(kNamelessSlotHeard);
     RETURN_IF_ERROR(Hear(slot, kFirstGroupAt, until, &other.claims));
+    DECISION_IF(other.claims.durable_upto != Sequence(), kWholeNode,
+                "finds in the unused file {} that record {} was durable", slot.name,
+                other.claims.durable_upto);
   }
   if (chain_.empty()) return absl::OkStatus();
   const Slot& last = chain_.rbegin()->second.slot;
@@ -257,6 +262,9 @@ RecoveredLog LogRecovery::Result() {
   }
   if (log.segments.empty()) return log;
   log.last = chain_reader_.last();
+  DECISION(kWholeNode,
+           "ends its log at record {} of segment {}; groups behind that attest record {}", log.last,
+           newest(), tail_claims_.durable_upto);
   log.memory = chain_reader_.memory();
   log.unattested_from = chain_reader_.unattested_from();
   return log;

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "absl/status/statusor.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "storage/log/bad_sectors.h"
@@ -31,6 +32,7 @@ void KeepNames(Disk* disk) {
 void PutInQuarantine(Disk* disk, const std::string& name) {
   if (PLANTED_BUG(kDamagedFilesRemoved)) return disk->Remove(name).IgnoreError();
   SOMETIMES(kPutInQuarantine);
+  DECISION(kWholeNode, "moves the damaged file {} into quarantine", name);
   if (disk->Rename(name, FreeName(disk, name)).ok()) KeepNames(disk);
 }
 

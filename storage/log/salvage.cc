@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
 #include "storage/log/segment_reader.h"
@@ -40,6 +41,8 @@ class Salvager {
       slot.salvaged_bytes += group->header.end() - offset;
       end = std::max(end, AlignGroup(group->header.end()));
     }
+    DECISION(kWholeNode, "salvages {} groups of log segment {} (damaged: {})", groups.size(),
+             number, slot.damaged);
     found_.segments.push_back({number, std::move(slot), end});
     return absl::OkStatus();
   }

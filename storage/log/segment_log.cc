@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -71,6 +72,8 @@ SegmentLog::SegmentLog(Disk* disk, Executor* executor, const StoreOptions& optio
     if (slot.salvaged_bytes > 0) salvaged.push_back({slot.number, slot.salvaged_bytes});
     segments_.push_back(std::move(segment));
   }
+  DECISION(kWholeNode, "opens its log as incarnation {}, after {}", incarnation_,
+           recovered.incarnation);
   CHECK_GT(incarnation_, recovered.incarnation);
   pool_.Adopt({std::move(recovered.spares), std::move(recovered.unfinished),
                std::move(recovered.damaged), std::move(salvaged)});
@@ -90,6 +93,8 @@ absl::Status SegmentLog::RewriteUnattested() {
   if (!may_differ && !AreWholeGroups(bytes, unattested_from_, segment.number, mark_)) {
     return absl::DataLossError("two reads of the end of the log returned different data");
   }
+  DECISION(kWholeNode, "rewrites the last {} bytes of log segment {}, which may not be durable",
+           bytes.size(), segment.number);
   return segment.slot.file->WriteAt(unattested_from_, bytes);
 }
 
@@ -218,6 +223,8 @@ bool SegmentLog::OpenSegment(SegmentNumber number) {
     if (!awaited.ok()) AwaitRoomOrFail(awaited);
     return false;
   }
+  DECISION(kWholeNode, "begins log segment {}, with {} groups not yet durable", number,
+           flying_.size());
   CHECK(flying_.empty());
   segments_.push_back({number, pool_.Take(), kFirstGroupAt});
   return true;
@@ -238,6 +245,7 @@ bool SegmentLog::GrowSegment(uint64_t end) {
 void SegmentLog::AwaitRoomOrFail(const absl::Status& error) {
   if (!absl::IsResourceExhausted(error) || PLANTED_BUG(kFullDiskEndsLog)) return Fail(error);
   SOMETIMES(kLogAwaitedRoom);
+  DECISION(kWholeNode, "waits for disk space for its log: {}", error);
   awaiting_room_ = true;
   executor_->After(kRetryForRoom, alive_.Guard([this] {
     awaiting_room_ = false;
@@ -265,6 +273,9 @@ absl::Status SegmentLog::WriteGroup(CommitGroup& group) {
   header.records = group.records;
   header.first = group.first;
   header.durable_upto = MUTATE(kGroupAttestsItself, durable_, group.last());
+  DECISION(kWholeNode,
+           "writes log records {} to {} into segment {}, and attests record {} as durable",
+           header.first, group.last(), group.segment, header.durable_upto);
   CHECK_LT(header.durable_upto, header.first);
   header.incarnation = incarnation_;
   header.segment = group.segment;
@@ -297,6 +308,7 @@ void SegmentLog::CheckInvariants() const {
 void SegmentLog::OnSynced(const absl::Status& synced) {
   if (!error_.ok()) return;  // every waiter has been told already
   if (!synced.ok()) SOMETIMES(kSyncFailed);
+  DECISION_IF(!synced.ok(), kWholeNode, "sees a sync of its log fail: {}", synced);
   if (!synced.ok() && !PLANTED_BUG(kSyncErrorForgotten)) {
     return Fail(WithFile(segments_.back().slot.name, synced));
   }
@@ -330,6 +342,7 @@ void SegmentLog::Fail(const absl::Status& error) {
   for (CommitGroup& group : flying_) group.TakeWaiters(&waiters);
   builder_.TakeWaiters(&waiters);
   if (PLANTED_BUG(kWaitersForgotten)) waiters.clear();
+  DECISION(kWholeNode, "stops its log, and fails {} waiting writes: {}", waiters.size(), error);
   // Posted, because the waiters of a group that did become durable may be about to run.
   executor_->Post([watch = alive_.Watch(), error, waiters = std::move(waiters)]() mutable {
     for (Done& waiter : waiters) {
@@ -347,6 +360,7 @@ void SegmentLog::FreeOldest(Sequence needless_since) {
   LiveSegment segment = std::move(segments_.front());
   segments_.pop_front();
   oldest_ = segments_.front().number;
+  DECISION(kWholeNode, "retires log segment {} in file {}", segment.number, segment.slot.name);
   if (PLANTED_BUG(kSlotReusedAtOnce) || PLANTED_BUG(kCleanerFreesEarly)) {
     return pool_.Give(std::move(segment.slot));
   }
@@ -355,6 +369,8 @@ void SegmentLog::FreeOldest(Sequence needless_since) {
 
 void SegmentLog::ReleaseRetired(SegmentNumber oldest) {
   while (!retiring_.empty() && retiring_.front().number < oldest) {
+    DECISION(kWholeNode, "may reuse the file of log segment {}: the log durably begins at {}",
+             retiring_.front().number, oldest);
     pool_.Give(std::move(retiring_.front().slot));
     retiring_.pop_front();
   }
@@ -380,6 +396,7 @@ absl::Status SegmentLog::Damage(const Location& location, std::string_view what)
   if (slot != nullptr) slot->damaged = true;
   const std::string name =
       slot != nullptr ? slot->name : "segment " + ToString(location.segment) + " (not yet opened)";
+  DECISION(kWholeNode, "finds damage at offset {} of {}: {}", location.offset, name, what);
   return DamageError(name, location.offset, what);
 }
 

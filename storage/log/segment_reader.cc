@@ -5,6 +5,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -69,6 +70,8 @@ absl::StatusOr<std::optional<SegmentReader::Group>> SegmentReader::ReadGroup(uin
   if (payload.size() != header->payload_length) return Reject("commit group is truncated");
   if (Crc32c(payload) != header->payload_crc && !PLANTED_BUG(kTornTailAccepted)) {
     SOMETIMES(kTornGroupCut);
+    DECISION(kWholeNode, "rejects the group at offset {} of {}: its checksum is wrong", offset,
+             slot_->name);
     return Reject("commit group checksum mismatch");
   }
   return Group{*header, payload};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/log/bad_sectors.h"
 
@@ -12,6 +13,7 @@ absl::Status Slot::Read(uint64_t offset, uint64_t length, bool salvaging, std::s
   if (read.ok()) return read;
   if (!absl::IsDataLoss(read)) return WithFile(name, read);
   damaged = true;
+  DECISION(kWholeNode, "cannot read {} at offset {} (salvaging: {})", name, offset, salvaging);
   if (!salvaging || PLANTED_BUG(kBadSectorEndsSalvage)) return WithFile(name, read);
   *out = ReadWhatIsReadable(*file, offset, std::min(length, bytes - std::min(bytes, offset)));
   return absl::OkStatus();

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "absl/strings/str_join.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/log/file_format.h"
@@ -64,6 +65,7 @@ absl::StatusOr<SlotInventory> TakeInventory(Disk* disk, LogMark fallback_mark, b
     if (header.has_value()) names_by_mark[header->mark.value()].push_back(name);
     const absl::Status sound = CheckSlotHeader(found.slot, header);
     if (!sound.ok() && accept_damage) {
+      DECISION(kWholeNode, "sets a log file aside: {}", sound);
       inventory.damaged.push_back(name);
       continue;
     }
@@ -76,6 +78,8 @@ absl::StatusOr<SlotInventory> TakeInventory(Disk* disk, LogMark fallback_mark, b
     inventory.slots.push_back(std::move(found));
   }
   RETURN_IF_ERROR(CheckOneLog(names_by_mark));
+  DECISION_IF(!inventory.slots.empty(), kWholeNode, "uses {} log files, which belong to {} logs",
+              inventory.slots.size(), names_by_mark.size());
   return inventory;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -60,6 +61,8 @@ void SlotMaker::OnZeroed(const absl::Status& synced) {
 
 absl::Status SlotMaker::NameSlot() {
   const std::string name = SlotName(slot_.number);
+  DECISION(kWholeNode, "names the new log file {}, with {} of {} bytes synced", name, synced_bytes_,
+           slot_.bytes);
   CHECK_EQ(synced_bytes_, slot_.bytes);
   RETURN_IF_ERROR(disk_->Rename(slot_.name, name));
   slot_.name = name;
@@ -74,6 +77,7 @@ absl::Status SlotMaker::NameSlot() {
 void SlotMaker::OnNamed(const absl::Status& named) {
   if (!named.ok()) return events_.made(Fail(named));
   SOMETIMES(kSlotMade);
+  DECISION(kWholeNode, "takes the new log file {} for durable", slot_.name);
   making_ = false;
   zeros_ = std::string();
   events_.made(std::exchange(slot_, Slot()));

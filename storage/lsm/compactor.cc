@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/lsm/merging_cursor.h"
@@ -79,6 +80,7 @@ bool Compactor::RemoveDeadTables() {
     if (elements && Dead(table->info())) edit_.removed.push_back(table->info().number);
   });
   if (edit_.removed.empty()) return false;
+  DECISION(kWholeNode, "drops the tables {}, whose objects were all cleared", edit_.removed);
   running_ = true;
   WriteEdit(absl::OkStatus());
   return true;
@@ -109,7 +111,11 @@ void Compactor::RemoveIdleRanges() {
   for (const std::string& object : objects) {
     const DirectoryEntry* state = core_->objects.FindEvenDropped(object);
     const BatchSeq upto = PurgedUpto(object);
-    if (state->ranges->front().seq <= upto) writer_->RemoveRanges(object, upto);
+    if (state->ranges->front().seq <= upto) {
+      DECISION(object, "drops its range deletions up to batch {}; batch {} is flushed", upto,
+               core_->flushed);
+      writer_->RemoveRanges(object, upto);
+    }
   }
 }
 
@@ -144,6 +150,8 @@ void Compactor::Begin(Compaction compaction) {
   running_ = true;
   lost_.clear();
   compaction_ = std::move(compaction);
+  DECISION(kWholeNode, "compacts {} and {} tables into level {}", compaction_.upper.size(),
+           compaction_.lower.size(), compaction_.output_level);
   const Family family = compaction_.family;
   auto purge = std::make_shared<Purge>(
       Purge::ForCompaction(core_, core_->version, compaction_.output_level));
@@ -186,7 +194,10 @@ void Compactor::Help(uint64_t bytes) {
 
 void Compactor::Step(uint64_t bytes) {
   const absl::StatusOr<bool> done = job_->Step(bytes);
-  if (!done.ok()) return Retry();
+  if (!done.ok()) {
+    DECISION(kWholeNode, "will retry the compaction: {}", done.status());
+    return Retry();
+  }
   if (!*done) return;
   std::vector<NewTable> tables = job_->TakeTables();
   job_ = nullptr;
@@ -220,6 +231,8 @@ void Compactor::OnSynced(const absl::Status& synced) {
       }
     }
   }
+  DECISION(kWholeNode, "has synced a compaction of the tables {}, with {} unreadable ranges",
+           edit_.removed, lost_.size());
   if (lost_.empty()) return WriteEdit(absl::OkStatus());
   const absl::Status borne = BearLosses();
   if (!borne.ok()) return core_->Fail(borne);
@@ -242,6 +255,8 @@ absl::Status Compactor::BearLosses() {
 
 void Compactor::WriteEdit(const absl::Status& flushed) {
   if (!flushed.ok()) return;  // latched
+  DECISION(kWholeNode, "replaces the tables {} with {} new ones; batch {} of {} is flushed",
+           edit_.removed, edit_.added.size(), core_->flushed, core_->last);
   edit_.next_file = core_->next_file;
   core_->manifest.Append(std::exchange(edit_, VersionEdit()),
                          alive_.Guard([this](const absl::Status& edited) { Install(edited); }));
@@ -257,6 +272,8 @@ void Compactor::Install(const absl::Status& edited) {
   if (compaction_.output_level > 0) ++core_->counted.merges;  // else dead tables went
   compaction_ = Compaction();
   core_->InstallVersion();
+  DECISION(kWholeNode, "installs a compaction, and removes the files of the tables {}",
+           core_->released);
   core_->RemoveReleased();
   running_ = false;
   StartSoon();

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/table_cursor.h"
@@ -44,6 +45,7 @@ void GiveUp(Core* core, BatchWriter* writer, const Loss& loss) {
   core->damaged.insert(loss.table.number);
   for (const std::string& object : ObjectsHit(core->objects, loss)) {
     if (core->objects.Find(object) == nullptr) continue;
+    DECISION(object, "gives up its elements: table {} is damaged", loss.table.number);
     writer->Drop(object);
     ++core->counted.damaged_objects;
   }
@@ -64,6 +66,8 @@ absl::Status WriteMetaAgain(Core* core, BatchWriter* writer, const Loss& loss) {
     // A deletion that can be read now may still be the record that the merge failed to read.
     if (core->objects.FindEvenDropped(*object) == nullptr) again.push_back(*std::move(object));
   }
+  DECISION(kWholeNode, "rewrites the meta records of {}: table {} is damaged", again,
+           loss.table.number);
   for (const std::string& object : again) writer->Rewrite(object);
   return records->status();
 }

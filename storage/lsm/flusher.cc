@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/purge.h"
@@ -41,6 +42,8 @@ void Flusher::Start() {
   upto_ = core_->frozen.back()->last();
   auto ready = alive_.Guard([this](const absl::Status& logged) { OnBarrier(logged); });
   const bool ask = core_->hooks.barrier && !PLANTED_BUG(kLsmBarrierIgnored);
+  DECISION(kWholeNode, "flushes {} memtables up to batch {} (waits for the log first: {})",
+           memtables_, upto_, ask);
   if (ask) return core_->hooks.barrier(std::move(ready));
   ready(absl::OkStatus());
 }
@@ -82,7 +85,10 @@ bool Flusher::KeepMeta(std::string_view key, const RecordView& record) {
 void Flusher::Step() {
   for (const auto& job : jobs_) {
     const absl::StatusOr<bool> done = job->Step(core_->options.step_bytes);
-    if (!done.ok()) return Retry();
+    if (!done.ok()) {
+      DECISION(kWholeNode, "will retry the flush: {}", done.status());
+      return Retry();
+    }
     if (!*done) return core_->executor->Post(alive_.Guard([this] { Step(); }));
   }
   std::vector<NewTable> tables;
@@ -126,6 +132,7 @@ void Flusher::Install(const absl::Status& edited) {
   core_->frozen.erase(core_->frozen.begin(),
                       core_->frozen.begin() + static_cast<ptrdiff_t>(memtables_));
   const BatchSeq before = std::exchange(core_->flushed, upto_);
+  DECISION(kWholeNode, "has flushed the batches up to {}, of {} objects", upto_, flushed_.size());
   core_->CheckInvariants();
   telling_.push_back({std::exchange(flushed_, {}), 0, before, upto_});
   if (telling_.size() == 1) core_->executor->Post(alive_.Guard([this] { TellSome(); }));

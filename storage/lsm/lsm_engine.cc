@@ -6,6 +6,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/lsm/batch_writer.h"
@@ -54,6 +55,9 @@ class LsmEngine::Impl {
 // The manifest is durable, whatever the last process left unsynced: what it does not know may go.
 void LsmEngine::Impl::Begin(const absl::Status& manifest_durable) {
   if (!manifest_durable.ok()) return core.Fail(manifest_durable);
+  DECISION_IF(!recovered.empty, kWholeNode,
+              "takes the recovered manifest for durable, and removes the stray tables {}",
+              recovered.strays);
   core.released = std::exchange(recovered.strays, {});
   core.RemoveReleased();
   core.started = true;

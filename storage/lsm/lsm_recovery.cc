@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/status_macros.h"
 #include "storage/log/quarantine.h"
 #include "storage/lsm/damage.h"
@@ -42,6 +43,8 @@ absl::StatusOr<Recovered> ReadManifest(Core* core) {
   recovered.empty = recovered.empty && recovered.strays.empty();
   core->InstallVersion();
   core->flushed = core->last;
+  DECISION_IF(!recovered.empty, kWholeNode, "recovers {} LSM tables up to batch {}",
+              tables.tables.size(), core->last);
   return recovered;
 }
 

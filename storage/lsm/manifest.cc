@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 
@@ -76,6 +77,8 @@ void Manifest::OnEditSynced(const absl::Status& synced) {
   Pending done = std::move(pending_.front());
   pending_.pop_front();
   last_ = last_.Next();
+  DECISION(kWholeNode, "takes edit {} of the manifest for durable: {} tables added, {} removed",
+           last_, done.edit.added.size(), done.edit.removed);
   CHECK(tables_.Apply(done.edit));
   busy_ = false;
   const std::weak_ptr<char> alive = alive_.Watch();

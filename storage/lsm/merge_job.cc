@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 
@@ -72,6 +73,8 @@ void TableSync::Next() {
 
 // The callee may destroy this.
 void TableSync::Finish(const absl::Status& status) {
+  DECISION(kWholeNode, "ends the sync of {} new tables and their names: {}", tables_.size(),
+           status);
   Done done = std::move(done_);
   std::move(done)(status);
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::storage::lsm {
@@ -27,7 +28,12 @@ bool Purge::Keeps(Family family, std::string_view key, const RecordView& record)
 }
 
 bool Purge::KeepsMeta(std::string_view key, const RecordView& record, size_t prefix) const {
-  if (record.deleted) return !Lowest(Family::kMeta, key);
+  if (record.deleted) {
+    if (!Lowest(Family::kMeta, key)) return true;
+    DECISION(object_, "purges the tombstone of its metadata: no table below level {} holds it",
+             level_);
+    return false;
+  }
   const bool is_range = key.size() > prefix && key[prefix] == '\x01';
   const DirectoryEntry* state = core_->objects.FindEvenDropped(object_);
   // An object whose meta record was unreadable when the engine was opened has been dropped, so that
@@ -43,20 +49,32 @@ bool Purge::KeepsElement(std::string_view key, const RecordView& record, size_t 
   const DirectoryEntry* state = core_->objects.FindEvenDropped(object_);
   if (state == nullptr) return false;
   const BatchSeq durable_upto = MUTATE(kLsmUndurableClearPurges, durable(), core_->last);
-  if (record.seq < state->meta.cleared && state->meta.cleared <= durable_upto) return false;
+  if (record.seq < state->meta.cleared && state->meta.cleared <= durable_upto) {
+    DECISION(object_, "purges element {} of batch {}: batch {} cleared it, and {} is durable",
+             key.substr(prefix), record.seq, state->meta.cleared, durable());
+    return false;
+  }
   if (state->ranges != nullptr) {
     const std::string_view name = key.substr(prefix);
     const bool covered =
         std::any_of(state->ranges->begin(), state->ranges->end(), [&](const RangeDelete& range) {
           return range.seq <= durable_upto && range.Covers(name, record.seq);
         });
-    if (covered) return false;
+    if (covered) {
+      DECISION(object_, "purges element {} of batch {} under a range deletion; batch {} is durable",
+               key.substr(prefix), record.seq, durable());
+      return false;
+    }
   }
   if (!record.deleted || version_ == nullptr) return true;
   // Whoever asks what changed since an entry that is promised must hear of this.
   const bool asked =
       record.entry > state->durable_known_since && !PLANTED_BUG(kLsmChangesForgotten);
-  return asked || !Lowest(Family::kElements, key);
+  if (asked || !Lowest(Family::kElements, key)) return true;
+  DECISION(object_,
+           "purges the tombstone of {} from entry {} at level {}; it knows changes since entry {}",
+           key.substr(prefix), record.entry, level_, state->durable_known_since);
+  return false;
 }
 
 bool Purge::Lowest(Family family, std::string_view key) const {

@@ -2,6 +2,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/lsm/compression.h"
 
@@ -66,7 +67,11 @@ std::optional<std::string> DecodeStoredBlock(std::string_view bytes, BlockKind k
   if (!header.has_value() || header->kind != kind) return std::nullopt;
   const std::string_view stored = bytes.substr(kBlockHeaderBytes);
   if (stored.size() != header->stored_length) return std::nullopt;
-  if (Crc32c(stored) != header->crc && !PLANTED_BUG(kLsmBlockNotCompared)) return std::nullopt;
+  if (Crc32c(stored) != header->crc && !PLANTED_BUG(kLsmBlockNotCompared)) {
+    DECISION(kWholeNode, "rejects the block at offset {} of table {}: its checksum is wrong",
+             place.offset, place.file);
+    return std::nullopt;
+  }
   if (header->compression == LsmCompression::kNone) return std::string(stored);
   return Decompress(header->compression, stored, header->raw_length);
 }

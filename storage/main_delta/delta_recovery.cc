@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/status_macros.h"
 #include "storage/engine_log/careful_read.h"
 #include "storage/engine_log/segment_scan.h"
@@ -67,6 +68,8 @@ absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, const MainDeltaOptions& opti
   found.log.segments =
       std::make_unique<engine_log::Segments>(disk, LogOptions(options), std::move(inventory));
   for (auto& [number, segment] : found.log.segments->table()) ReadLogFile(number, segment, found);
+  DECISION_IF(!found.tables.empty(), kWholeNode, "recovers {} objects from the delta log",
+              found.tables.size());
   return found;
 }
 

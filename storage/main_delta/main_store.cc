@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/log/file_format.h"
@@ -143,6 +144,8 @@ void MainStore::Collect(const Lsn& durable) {
       ++at;
       continue;
     }
+    DECISION(kWholeNode, "removes the main file {} (its replacement is durable: {})", file->name,
+             file->needed_until <= durable);
     if (file->damaged) {
       PutInQuarantine(disk_, file->name);
     } else {

@@ -6,6 +6,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "storage/main_delta/merge_job.h"
 
@@ -137,11 +138,14 @@ bool Merger::Begin(ObjectTable& table) {
   table.queued = false;
   table.job = std::move(job);
   table.frozen = table.layers.size();
+  DECISION(table.name, "merges {} delta layers into the main part, at entry {}", table.frozen,
+           table.applied);
   active_ = table.number;
   return true;
 }
 
 void Merger::OnError(ObjectTable& table, const absl::Status& error) {
+  DECISION(table.name, "cannot finish its merge: {}", error);
   if (absl::IsResourceExhausted(error) && !PLANTED_BUG(kFullDiskEndsEngine)) {
     Abandon(table);
     Queue(table);
@@ -207,6 +211,9 @@ void Merger::Switch(ObjectTable& table) {
   const auto keep_from =
       MUTATE(kMergeForgetsWrites, table.layers.begin() + table.frozen, table.layers.end());
   table.layers.erase(table.layers.begin(), keep_from);
+  DECISION(table.name,
+           "switches to the main part of entry {}, and keeps {} delta layers up to entry {}",
+           record.entry, table.layers.size(), table.applied);
   // What the record does not include is still in the delta.
   const bool includes_all = record.before == table.head;
   CHECK_EQ(table.layers.empty(), includes_all);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/crc32c.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 
@@ -78,6 +79,7 @@ absl::Status Run::ReadChecked(uint64_t offset, uint64_t length, uint32_t crc,
     if (!wrong.ok()) continue;
     if (Crc32c(*out) == crc || PLANTED_BUG(kBlockChecksumIgnored)) return absl::OkStatus();
     wrong = file_->Damage(place_.offset + offset, "checksum mismatch");
+    DECISION(kWholeNode, "rejects a block of a main file: {}", wrong);
   }
   return wrong;
 }

@@ -21,7 +21,7 @@ namespace {
 
 using google::protobuf::Message;
 
-// What the message has at "faults.crashes.rate"; empty if there is no such field.
+// What the message has at "faults.crashes.every"; empty if there is no such field.
 std::string ValueAt(const Message& message, const std::string& path) {
   const Message* at = &message;
   const std::vector<std::string> names = absl::StrSplit(path, '.');
@@ -61,10 +61,9 @@ std::string DefaultOf(const std::string& part, const std::string& field) {
     return form == forms.end() ? "" : std::to_string(form->weight);
   }
   std::string text, path = part;
-  if (const auto* family = settings::FieldOf(Faults(), part.c_str())) {
-    const bool more = family->message_type()->full_name() != Rate().GetTypeName();
+  if (settings::FieldOf(Faults(), part.c_str()) != nullptr) {
     path = "faults." + part;
-    text = "faults { " + part + (more ? " { rate { every: '1s' } } }" : " { every: '1s' } }");
+    text = "faults { " + part + " { every: '1s' } }";
   }
   if (part == "phases.repair") {
     text = "repair: true phases { idle: true repair { damage: 'log_rot' } }";
@@ -102,8 +101,15 @@ TEST(Documents, TheTableOfOraclesHasTheNamesThatAScenarioMayUse) {
   for (std::string line; std::getline(file, line);) {
     if (std::smatch found; std::regex_match(line, found, row)) documented.insert(found[1]);
   }
-  EXPECT_EQ(documented,
-            std::set<std::string>(std::begin(sim::kOracleNames), std::end(sim::kOracleNames)));
+  // The oracles of whole nodes are described in their own folders.
+  std::ostringstream of_nodes;
+  for (const std::string folder : {"clients", "mistakes", "nodes", "operator"})
+    of_nodes << std::ifstream("sim/store/" + folder + "/README.md").rdbuf();
+  for (const std::string& name : sim::OracleNames()) {
+    EXPECT_TRUE(documented.erase(name) > 0 || of_nodes.str().find(name) != std::string::npos)
+        << name;
+  }
+  EXPECT_EQ(documented, std::set<std::string>());
 }
 
 }  // namespace

@@ -20,6 +20,8 @@ FailureFile Some() {
   failing.until = Instant{1'500'000};
   failing.failure = {"an oracle", "several\n\"words\"", {Instant{77}, 12}};
   failing.trace_hash = 0x0123456789abcdefu;
+  failing.commit = "5821e22+";
+  failing.robustness = {7, 8};
   return failing;
 }
 
@@ -36,6 +38,8 @@ TEST(FailureFile, IsReadAsItWasWritten) {
   EXPECT_EQ(read->failure.oracle, Some().failure.oracle);
   EXPECT_EQ(read->failure.what, Some().failure.what);
   EXPECT_EQ(read->failure.moment.event, 12u);
+  EXPECT_EQ(read->commit, "5821e22+");
+  EXPECT_EQ(read->robustness.failed, 7u);
   EXPECT_EQ(read->trace_hash, Some().trace_hash);
   EXPECT_EQ(WriteFailure(*read, {"a remark", "", "another"}), text);
 }
@@ -43,6 +47,8 @@ TEST(FailureFile, IsReadAsItWasWritten) {
 TEST(FailureFile, WhatIsOptionalMayBeMissing) {
   FailureFile failing = Some();
   failing.bug.clear();
+  failing.commit.clear();
+  failing.robustness = {};
   failing.until.reset();
   const absl::StatusOr<FailureFile> read = ParseFailure(WriteFailure(failing, {}), "f");
   ASSERT_TRUE(read.ok());

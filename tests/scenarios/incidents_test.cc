@@ -23,7 +23,7 @@ TEST(Incidents, EveryNodeServesBesideASwitchThatHalfWorks) {
     workload { clients: 9 objects: 20 think: "50ms" bad_links: "1%" }
     event { at: "1s" lasts: "3s" bad_link { node: 1 to: 3 network { loss: "30%" } } }
     phases { faults: "4s" grace: "1s" calm: "500ms" }
-    checks { answered_within: "100ms" answered_share: "95%" })"),
+    checks { latency { within: "100ms" share: "95%" } })"),
             "");
 }
 
@@ -37,8 +37,8 @@ TEST(Incidents, AFailSlowNodeDelaysRequestsButLosesNone) {
     event { at: "1s" when { node: 2 does: "sends" repeats: 100 } pause: 2 lasts: "1ms" }
     event { at: "2s" kill_process: 3 lasts: "2s" }
     phases { faults: "5s" grace: "1s" calm: "500ms" })";
-  EXPECT_EQ(FailureOfIncident(incident + R"( checks { answered_within: "4s" })"), "");
-  EXPECT_EQ(FailureOfIncident(incident + R"( checks { answered_within: "100ms" })"),
+  EXPECT_EQ(FailureOfIncident(incident + R"( checks { latency { within: "4s" } })"), "");
+  EXPECT_EQ(FailureOfIncident(incident + R"( checks { latency { within: "100ms" } })"),
             "latency bound");
 }
 

@@ -37,8 +37,8 @@ TEST(Loader, ReadsEveryPart) {
     disk { sync_latency: "3ms" }
     workload { clients: 9 objects: 3 hot: "1/3" mix: "incrby 1" attempts_max: 2 }
     faults {
-      crashes { rate { every: "2s" length_min: "1ms" length_max: "1s" } all_nodes: "50%" }
-      clocks { rate { every: "1s" } drift_max: "20%" }
+      crashes { every: "2s" length_min: "1ms" length_max: "1s" all_nodes: "50%" }
+      clocks { every: "1s" drift_max: "20%" }
     }
     swarm: true
     phases { faults: "4s" }
@@ -101,6 +101,7 @@ TEST(Loader, APartThatCanHaveNoEffectIsAnErrorWithFileAndLine) {
   EXPECT_THAT(ErrorOf("\nmay_fail: 'linearisability'"),
               HasSubstr("dir/bad.textproto:2:1: may_fail: \"linearisability\" is not an oracle"));
   EXPECT_EQ(ErrorOf("may_fail: 'linearizability'"), "no error");
+  EXPECT_EQ(ErrorOf("may_fail: 'procedures end'"), "no error");
 }
 
 TEST(Loader, AnUnknownFieldIsAnErrorWithFileAndLine) {
@@ -140,7 +141,7 @@ TEST(Loader, AFaultFamilyNeedsARate) {
   EXPECT_THAT(ErrorOf("faults { pauses { length_max: \"1s\" } }"),
               HasSubstr("faults.pauses.every: is missing"));
   EXPECT_THAT(ErrorOf("faults { crashes { } }"),
-              HasSubstr("dir/bad.textproto:1:10: faults.crashes.rate: is missing"));
+              HasSubstr("dir/bad.textproto:1:10: faults.crashes.every: is missing"));
   EXPECT_THAT(ErrorOf("faults { pauses { every: \"1s\" length_min: \"2s\" length_max: \"1s\" } }"),
               HasSubstr("is less than length_min"));
 }
@@ -186,6 +187,7 @@ TEST(ListScenarios, SortsAllThemesByFileNameAndLeavesOutTheRegressions) {
   const std::vector<std::string> files = ListScenarios(PAXOSSTORE_SCENARIOS_DIR).value();
   EXPECT_THAT(files, testing::Contains(testing::EndsWith("/consensus/hot_key.textproto")));
   EXPECT_THAT(files, testing::Not(testing::Contains(HasSubstr("/regressions/"))));
+  EXPECT_THAT(files, testing::Not(testing::Contains(HasSubstr("/examples/"))));
   EXPECT_TRUE(std::ranges::is_sorted(
       files, {}, [](const std::string& path) { return path.substr(path.rfind('/')); }));
 }

@@ -85,6 +85,7 @@ TEST(Writer, AFamilyWithWindowAndTargetsIsReadAsItWasWritten) {
   EXPECT_EQ(read.faults.misreads.nodes, 5u);
   EXPECT_EQ(read.faults.misread_percent_max, 7u);
   const std::string written = WriteScenario(read);
+  EXPECT_THAT(written, HasSubstr("misreads { every:")) << "the older form is read, not written";
   EXPECT_EQ(WriteScenario(Parse(written)), written);
 }
 

@@ -34,7 +34,7 @@ SMALLER = ((r"--seeds \d+", "--seeds 3"), (r"--time \w+", "--time 1s"), (r"(paxs
 RUN = re.compile(r"paxsim (?!bugs)\w+ [^-]|paxsim (campaign|explore)\b|.*--gtest_filter")
 # A word in capitals stands for something else, but for files that are there (see `give_files`) or come to be.
 STANDS_FOR = re.compile(r"(?<![\w.])(?!(?:DIR|OUT|HISTORY)\b)[A-Z]+(?![\w.=])|\[|\.\.\.")
-VARIES = re.compile(r"[\d.]+ (?:µs|ms)\b|commit \w+\+?")
+VARIES = re.compile(r"[\d.]+ (?:µs|ms)\b|commit \w+\+?|(?<=\.cc:)\d+")
 
 
 def shell(command, folder=ROOT):
@@ -121,8 +121,15 @@ def in_pieces(sessions):
     return explorations + others
 
 
+def joined(sessions, document):
+    """Makes one session of the transcripts of `document`, whose later commands use the files of earlier ones."""
+    parts = [session for session in sessions if session.document == document and session.transcript]
+    whole = dataclasses.replace(parts[0], steps=[step for part in parts for step in part.steps])
+    return [whole] + [session for session in sessions if session not in parts]
+
+
 def scenarios():
-    return {name[:-10] for folder, _, names in os.walk("scenarios") if folder != "scenarios/regressions"
+    return {name[:-10] for folder, _, names in os.walk("scenarios") if folder not in ("scenarios/regressions", "scenarios/examples")
             for name in names if name.endswith(".textproto")}
 
 
@@ -137,7 +144,7 @@ class Documents(unittest.TestCase):
                                       "of others, and another test does what is shown: add it to OF_OTHERS.")
 
     def test_commands_do_what_they_show(self):
-        different = in_pieces({str(session.steps): session for session in all_sessions()}.values())
+        different = in_pieces({str(session.steps): session for session in joined(all_sessions(), "docs/DEBUGGING.md")}.values())
         with ThreadPoolExecutor(os.cpu_count()) as threads:
             for session, wrong in zip(different, threads.map(run_session, different)):
                 for command, what, old, new in wrong:

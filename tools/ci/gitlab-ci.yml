@@ -1,23 +1,51 @@
 # Campaigns in GitLab: copy to .gitlab-ci.yml, or include it from there.
 #
-# On each push a short one; in scheduled pipelines (Build > Pipeline schedules) a long one in five shards. Each pipeline takes
-# seeds that no other has had: number n of the project begins at n * 100,000,000 + 1. Running a failed job again takes the
-# same seeds again.
+# On each push: all tests, a short campaign, and a comparison with the previous commit. In scheduled pipelines (Build >
+# Pipeline schedules): a long campaign in five shards. README.md explains the build cache, the seeds and the known failures.
 stages: [build, campaign, report]
 
 default:
   image: debian:12
 
-build:
+.cached:
   stage: build
+  cache:
+    key: ccache-$CI_JOB_NAME
+    paths: [build/ccache]
+    when: always
+  before_script:
+    - tools/setup
+    - git config --global --add safe.directory "$PWD"
+
+tests:
+  extends: .cached
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "push"
+  timeout: 2h 30m
+  script:
+    - tools/ci/build dev
+    - tools/test --output-junit tests.xml
+  artifacts:
+    when: always
+    reports:
+      junit: build/dev/tests.xml
+
+build:
+  extends: .cached
   rules:
     - if: $CI_PIPELINE_SOURCE == "push" || $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - tools/build dev paxsim
+    # Both commits are built at the same path, so the cache has the previous one from its own pipeline.
+    - git checkout --detach "$CI_COMMIT_BEFORE_SHA" && tools/ci/build dev paxsim paxsim-guest && cp -r build/dev/bin build/before
+      || echo "The previous commit cannot be built, so this one is compared with itself"
+    - git checkout "$CI_COMMIT_SHA"
+    - tools/ci/build dev paxsim paxsim-guest
+    - test -d build/before || cp -r build/dev/bin build/before
   artifacts:
     paths:
       - build/dev/bin/paxsim
       - build/dev/bin/paxsim_planted
+      - build/before
     expire_in: 2 days
 
 .campaign:
@@ -37,6 +65,11 @@ short:
     - if: $CI_PIPELINE_SOURCE == "push"
   script:
     - build/dev/bin/paxsim campaign scenarios --time 5m --first-seed "$first" --out out/campaign
+      --known tools/ci/known --fail-on new --fail-fast
+    - build/dev/bin/paxsim campaign scenarios/upgrades --seeds 125 --first-seed "$((first + 50000000))"
+      --known tools/ci/known --fail-on new --guest "all=$PWD/build/before/paxsim-guest"
+    - build/dev/bin/paxsim compare build/before/paxsim steady --seeds 40 --first-seed "$((first + 60000000))"
+      --budget messages=5%,syncs=5%,p99=10%
   artifacts:
     reports:
       junit: out/campaign/junit.xml
@@ -53,16 +86,17 @@ shard:
     exit_codes: [1]
   script:
     - build/dev/bin/paxsim campaign scenarios --time 5h --first-seed "$first" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
-      --out out/campaign
+      --out out/campaign --known tools/ci/known --fail-on new
 
 properties:
+  extends: .cached
   stage: campaign
   needs: []
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   timeout: 2h 30m
   script:
-    - tools/build dev sim_properties_test
+    - tools/ci/build dev sim_properties_test
     - tools/ci/properties 3600 build/dev/tests/sim_properties_test '--gtest_filter=StoreProperty.*'
 
 merge:
@@ -74,7 +108,7 @@ merge:
   before_script:
     - tools/setup
   script:
-    - build/dev/bin/paxsim merge out/campaign
+    - build/dev/bin/paxsim merge out/campaign --known tools/ci/known --fail-on new
   artifacts:
     when: always
     paths: [out/campaign]

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_format.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
@@ -90,10 +91,13 @@ absl::StatusOr<int> Backup(System& system, const BackupFlags& flags) {
             "paxosctl: %s: is missing: it is too large for a single read, and kept changing\n",
             Printable(object.name));
       }
+      DECISION(object.name, "backs up {} batches (missing: {})", object.batches.size(),
+               object.missing);
       if (object.missing || !object.batches.empty()) RETURN_IF_ERROR(file->Add(object));
       if (!object.batches.empty()) ++objects;
     }
   } while (cursor != "0" && !PLANTED_BUG(kBackupReadsOnePage));
+  DECISION(kWholeNode, "ends the backup with {} objects, at cursor {}", objects, cursor);
   ASSIGN_OR_RETURN(const uint64_t checksum, file->Finish());
   Print(system, "%s: %u objects, checksum %016x\n", flags.file, objects, checksum);
   return code;

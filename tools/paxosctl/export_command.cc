@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/key_table.h"
@@ -117,6 +118,8 @@ absl::StatusOr<int> Export(System& system, const ExportFlags& flags) {
   }
   for (size_t shard = 0; shard < shards.size(); ++shard) {
     const CopiesOfShard& copies = shards[shard];
+    DECISION(kWholeNode, "exports shard {} from {} of {} directories", shard, copies.size(),
+             flags.paths.size());
     if (!AreWhole(copies, initial_members[shard])) {
       exported.NoteDamage(system, copies[0]->folder() +
                                       ": is damaged, or the node had not finished recovering: keys "

@@ -10,6 +10,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/admin/cluster_view.h"
@@ -165,6 +166,7 @@ bool AllGroupsServe(System& system, const GroupHealth& groups) {
     unserved += slots;
   }
   if (unserved > 0) Print(system, "The cluster does not serve %u of %u slots.\n", unserved, kSlots);
+  DECISION_IF(unserved > 0, kWholeNode, "counts {} slots as not served", unserved);
   return MUTATE(kHealthJudgesNodes, unserved == 0, unserved < kSlots);
 }
 
@@ -180,6 +182,7 @@ absl::StatusOr<int> Health(System& system, const std::string& file) {
   bool restoring = false;
   for (const NodeHealth& node : nodes) {
     const std::string trouble = Trouble(config, node, holdings[NodeId(node.id)], format_in_use);
+    DECISION(kWholeNode, "judges node {}: {}", node.id, trouble.empty() ? "healthy" : trouble);
     if (trouble.empty()) ++whole;
     if (!node.info.ok()) {
       table.Add({std::to_string(node.id), "", "", "", "", trouble});
@@ -207,6 +210,8 @@ absl::StatusOr<int> Health(System& system, const std::string& file) {
   if (PLANTED_BUG(kHealthContentWithMajority)) may_lose_one = 2 * whole > nodes.size();
   if (PLANTED_BUG(kHealthIgnoresRecovery))
     may_lose_one = std::ranges::all_of(nodes, [](const auto& node) { return node.info.ok(); });
+  DECISION(kWholeNode, "says that {} node may be stopped: {} of {} are healthy (duplicate ids: {})",
+           may_lose_one ? "one" : "no", whole, nodes.size(), has_duplicates);
   if (may_lose_one) {
     Print(system, "The cluster is healthy: any one node may be taken down now.\n");
     return kMayTakeOneDown;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "net/admin/new_cluster.h"
@@ -208,6 +209,10 @@ absl::StatusOr<int> Recover(System& system, const Order& order) {
     Print(system, "The files must list exactly these nodes, and no `initial_members`.\n");
   const bool all_there = report.incomplete.empty() && report.unreadable.empty() && !whole.empty() &&
                          whole.size() == CountMembers(sources, groups);
+  DECISION(
+      kWholeNode,
+      "calls the recovery {}: nodes {} are whole, of {} members among the sources (groups: {})",
+      all_there ? "complete" : "incomplete", whole, CountMembers(sources, groups), groups);
   return all_there ? kSound : kDamaged;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/object_dump.h"
@@ -72,6 +73,8 @@ absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
     auto commands = model::DecodeBatch(batch);
     if (!commands.has_value()) return MalformedBatch(object);
     if (PLANTED_BUG(kRestoreOmitsLastCommand) && commands->size() > 1) commands->pop_back();
+    DECISION(object.name, "restores the commands {} from a batch of {} bytes", *commands,
+             batch.size());
     const absl::StatusOr<Reply> reply = store.DoAll(*commands);
     if (!reply.ok()) return failed(std::string(reply.status().message()));
     if (reply->kind == Reply::Kind::kError) return failed(reply->text);

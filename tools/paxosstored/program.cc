@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "absl/strings/str_format.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/wire/frame.h"
 #include "net/node/config.h"
@@ -106,6 +107,8 @@ int Serve(System& system, NodeConfig config) {
     }
     if (const std::optional<int> code = node.Run()) return *code;
     config.store.memory_lost = !PLANTED_BUG(kStaleDirectoryNotRecovered);
+    DECISION(kWholeNode, "starts again on its stale data directory (distrusts its votes: {})",
+             config.store.memory_lost);
   }
 }
 

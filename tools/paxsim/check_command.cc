@@ -15,6 +15,8 @@
 #include "tools/paxsim/check_registers.h"
 #include "tools/paxsim/check_store.h"
 #include "tools/paxsim/commands.h"
+#include "tools/paxsim_commands/campaign/flags.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 
@@ -57,11 +59,20 @@ uint64_t MicrosecondsSince(Clock::time_point begin) {
   return static_cast<uint64_t>(took.count());
 }
 
-reports::CheckedKey CheckKey(const KeyToCheck& to_check) {
+reports::CheckedKey CheckKey(const KeyToCheck& to_check, Clock::time_point deadline) {
   const Clock::time_point begin = Clock::now();
+  const auto is_late = [deadline] {
+    return deadline != Clock::time_point::max() && Clock::now() >= deadline;
+  };
+  const sim::SearchInterrupt interrupt(is_late);
   reports::CheckedKey key = to_check.judge();
   key.took_us = MicrosecondsSince(begin);
-  if (key.verdict == sim::Verdict::kViolation) key.evidence = to_check.find_evidence();
+  if (key.verdict == sim::Verdict::kUndecided && is_late())
+    key.evidence.why = "the time is up; a longer --time may help";
+  if (key.verdict != sim::Verdict::kViolation) return key;
+  key.evidence = to_check.find_evidence();
+  for (sim::Bar& bar : key.evidence.guilty) bar.lines = to_check.lines_of(bar.span.start);
+  if (auto& bar = key.evidence.culprit) bar->lines = to_check.lines_of(bar->span.start);
   return key;
 }
 
@@ -86,22 +97,32 @@ std::string Contradiction(const CheckFlags& flags) {
   if (flags.ignore_versions && flags.format != "store") {
     return "--ignore-versions: only the format store has versions";
   }
+  if (!flags.initial.empty() && flags.format == "store") {
+    return "--initial: a history of the format store always starts with no keys";
+  }
   return "";
 }
 
 int Execute(const CheckFlags& flags) {
   if (const std::string why = Contradiction(flags); !why.empty()) return Refuse(why);
+  Clock::time_point deadline = Clock::time_point::max();
+  if (!flags.time.empty()) {
+    const auto limit = ParseTimeFlag("--time", flags.time);
+    if (!limit.ok()) return Refuse(limit.status());
+    deadline = Clock::now() + *limit;
+  }
   const absl::StatusOr<HistoryToCheck> history =
       flags.format == "store" ? ReadStore(flags) : ReadRegisters(flags);
   if (!history.ok()) return Refuse(history.status());
   reports::CheckReport report;
+  report.commit = ProgramCommit();
   report.file = flags.file;
   report.format = flags.format;
   report.about = history->about;
   report.budget = flags.budget;
   const Clock::time_point begin = Clock::now();
   for (const KeyToCheck& to_check : history->keys) {
-    report.keys.push_back(CheckKey(to_check));
+    report.keys.push_back(CheckKey(to_check, deadline));
     // Print the result immediately, because the next key may take a long time.
     std::fputs(reports::CheckedKeyText(report.keys.back(), history->keys.size()).c_str(), stdout);
     std::fflush(stdout);
@@ -121,13 +142,19 @@ void AddCheck(const CliCommand& app) {
       "check",
       "Check whether a history is linearizable: the history of a run (paxsim run --history), or\n"
       "one that another system has recorded. Each key is checked separately. If a key is not\n"
-      "linearizable, the few operations that prove it are drawn.");
+      "linearizable, the few operations that prove it are drawn, with their lines in the file and\n"
+      "the answers that would have been legal.");
   check.Text("HISTORY", &flags->file, "The history file").Required();
   check.Text("--format", &flags->format, "The format of the file; see below")
       .Required()
       .OneOf({"store", "etcd", "jepsen", "kv"});
   check.Text("--html", &flags->html, "Write the result as an HTML page to this file");
   check.Number("--budget", &flags->budget, "Give up on a key after this many steps");
+  check.Text("--time", &flags->time,
+             "Stop searching after this long, such as 30s; keys that need more are undecided");
+  check.Text(
+      "--initial", &flags->initial,
+      "The value with which each register starts, as the file would write it; default: none");
   check.Flag("--ignore-versions", &flags->ignore_versions,
              "Format store: ignore the versions and log entries in the file, and let the search "
              "alone decide");

@@ -1,5 +1,6 @@
 #include "tools/paxsim/check_store.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -25,6 +26,16 @@ reports::CheckedKey Judge(const sim::ObjectHistory& object, const CheckFlags& fl
   return key;
 }
 
+// After its header, the file has one line for each operation, in the order of their starts.
+std::string LineOfOperation(const sim::RecordedHistory& history, uint64_t start) {
+  ptrdiff_t earlier = 0;
+  for (const sim::ObjectHistory& object : history.objects) {
+    earlier += std::ranges::lower_bound(object.operations, start, {}, &sim::Operation::start) -
+               object.operations.begin();
+  }
+  return "line " + std::to_string(earlier + 2);
+}
+
 }  // namespace
 
 absl::StatusOr<HistoryToCheck> ReadStore(const CheckFlags& flags) {
@@ -34,11 +45,12 @@ absl::StatusOr<HistoryToCheck> ReadStore(const CheckFlags& flags) {
   HistoryToCheck history;
   history.about = "scenario " + recorded->scenario + ", seed " + std::to_string(recorded->seed);
   for (size_t i = 0; i < recorded->objects.size(); ++i) {
-    history.keys.push_back({[recorded, i, flags] { return Judge(recorded->objects[i], flags); },
-                            [recorded, i] {
-                              return sim::FindEvidence(recorded->objects[i].operations,
-                                                       kEvidenceBudget);
-                            }});
+    history.keys.push_back(
+        {[recorded, i, flags] { return Judge(recorded->objects[i], flags); },
+         [recorded, i] {
+           return sim::FindEvidence(recorded->objects[i].operations, kEvidenceBudget);
+         },
+         [recorded](uint64_t start) { return LineOfOperation(*recorded, start); }});
   }
   return history;
 }

@@ -5,6 +5,7 @@
 #include "absl/strings/numbers.h"
 #include "reports/store/dump/node_text.h"
 #include "sim/kernel/check_guard.h"
+#include "sim/trace/story_text.h"
 
 namespace paxosstore::paxsim {
 
@@ -12,7 +13,8 @@ void DumpOutput::AddTo(const CliCommand& command) {
   command.Text(
       "--dump", &flag_,
       "Print the state of this node (1, 2 ... or all) at the end of the run: process, clock, "
-      "links, disk, and each object in memory and on the platter. With --until T: at that time");
+      "links, disk, each object in memory and on the platter, waiting requests, timers, and its "
+      "last decisions and file operations. With --until T: at that time");
 }
 
 bool DumpOutput::Prepare(uint32_t nodes, sim::RunOptions* options) {
@@ -24,20 +26,31 @@ bool DumpOutput::Prepare(uint32_t nodes, sim::RunOptions* options) {
                    flag_.c_str(), nodes, nodes == 1 ? "node" : "nodes", nodes);
       return false;
     }
-    only_ = NodeId(node);
+  }
+  for (uint32_t i = 1; i <= nodes; ++i) {
+    if (node == 0 || node == i) states_[NodeId(i)] = "";
   }
   options->at_end = [this](sim::World& world) { LookAt(world); };
   return true;
 }
 
+std::string DumpOutput::Text(const sim::Trace& trace) const {
+  std::string text;
+  for (const auto& [node, state] : states_) {
+    text += "\n" + (state.empty() ? "n" + ToString(node) + " at " + ToString(trace.end.time) + "\n"
+                                  : state);
+    text += sim::NodeActivityText(trace, node);
+  }
+  return text;
+}
+
 void DumpOutput::LookAt(sim::World& world) {
-  for (const NodeId node : world.nodes()) {
-    if (only_.has_value() && node != *only_) continue;
+  for (auto& [node, text] : states_) {
     try {
-      text_ += "\n" + reports::NodeText(world, node);
+      text = reports::NodeText(world, node);
     } catch (const sim::CheckFailed& failed) {
       // After a failed assertion a process may be in any state.
-      text_ += "n" + ToString(node) + " cannot be inspected: " + failed.message + "\n";
+      text = "n" + ToString(node) + " cannot be inspected: " + failed.message + "\n";
     }
   }
 }

@@ -4,7 +4,7 @@
 #define PAXOSSTORE_TOOLS_PAXSIM_DUMP_OUTPUT_H_
 
 #include <cstdint>
-#include <optional>
+#include <map>
 #include <string>
 
 #include "sim/store/run/run.h"
@@ -20,15 +20,15 @@ class DumpOutput {
   // Sets `options` so that a run with `nodes` nodes captures their state at its end. If --dump
   // names a node that does not exist, prints the reason to standard error and returns false.
   [[nodiscard]] bool Prepare(uint32_t nodes, sim::RunOptions* options);
-  // Returns the state of the nodes that was captured at the end of the run, or "".
-  const std::string& text() const { return text_; }
+  // Returns the state of the nodes at the end of the run that `trace` has recorded.
+  std::string Text(const sim::Trace& trace) const;
 
  private:
   void LookAt(sim::World& world);
 
   std::string flag_;  // The value of --dump: a node id, "all", or empty for no dump.
-  std::optional<NodeId> only_;
-  std::string text_;
+  // The nodes to print, each with the state of its shards. That text stays empty for whole nodes.
+  std::map<NodeId, std::string> states_;
 };
 
 }  // namespace paxosstore::paxsim

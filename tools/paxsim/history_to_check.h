@@ -17,6 +17,8 @@ struct CheckFlags {
   std::string file;
   std::string format;
   std::string html;
+  std::string initial;  // The value with which each register starts; empty if it starts unwritten.
+  std::string time;     // The limit on the duration of all searches; empty if there is none.
   uint64_t budget = 20'000'000;
   bool ignore_versions = false;
 };
@@ -31,6 +33,8 @@ struct KeyToCheck {
   std::function<reports::CheckedKey()> judge;
   // Returns a small set of operations that proves that the key's history is not linearizable.
   std::function<sim::Evidence()> find_evidence;
+  // Returns Bar::lines for the operation of this key whose Span::start is `start`.
+  std::function<std::string(uint64_t start)> lines_of;
 };
 
 struct HistoryToCheck {

@@ -35,8 +35,11 @@ int main(int argc, char** argv) {
 #endif
   AddCampaign(line, program);
   AddMerge(line, program);
+  AddCompare(line, program);
   AddReplay(line, program);
   AddShrink(line, program);
+  AddWhy(line, program);
+  AddDebug(line, program);
   AddBugs(line, invocation);
   AddExplore(line, invocation);
 #ifndef PAXOSSTORE_PLANTED_BUGS
@@ -44,7 +47,7 @@ int main(int argc, char** argv) {
 #endif
   line.Footer(
       "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file, 3 undecided "
-      "(check),\n128 + N ended early by signal N (campaign).");
+      "(check),\n125 this build cannot run the file (replay), 128 + N ended early by signal N.");
   if (argc > 1 && argv[1] == std::string_view("mutants")) {
     return line.Refuse("mutants", "this command is now called bugs");
   }

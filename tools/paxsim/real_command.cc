@@ -16,6 +16,7 @@
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/history_output.h"
 #include "tools/paxsim/scenario_files.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -119,7 +120,7 @@ int RunSeed(RealFlags& flags, const NamedScenario& named, const std::string& rep
 }
 
 int WriteReport(const RealFlags& flags, const RealCampaign& campaign) {
-  const absl::Status written = campaign.Write(flags.out);
+  const absl::Status written = campaign.Write(flags.out, ProgramCommit());
   if (!written.ok()) return GiveUp(written);
   std::printf("report: %s\n", FilesIn(flags.out).page.c_str());
   return kPassed;

@@ -5,12 +5,12 @@
 #include <sstream>
 
 #include "core/base/status_macros.h"
-#include "reports/store/dump/oracle_promises.h"
 #include "reports/store/run_summary.h"
 #include "scenarios/schedule_file.h"
 #include "scenarios/writer.h"
 #include "sim/campaign/digest.h"
 #include "sim/store/bugs/canary_bugs.h"
+#include "sim/store/oracles/names.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/subject/store_case.h"
 #include "sim/store/subject/store_catalogue.h"
@@ -120,17 +120,16 @@ std::optional<CommandHooks::ShownRun> StoreHooks::Show(const sim::Case& scenario
   sim::RunOptions options;
   options.guests = guests.empty() ? nullptr : &guests;
   options.history = !history_flags_.path.empty();
-  if (dump_.wanted() && drawn.level == sim::Level::kNodes) {
-    Refuse("--dump: the state of whole nodes cannot be printed (" + drawn.name +
-           " has level: \"nodes\"); --verbose shows their logs");
-    return std::nullopt;
-  }
   if (!dump_.Prepare(drawn.world.nodes, &options)) return std::nullopt;
   if (store.scenario().swarm) PrintDraw(drawn);
   for (const std::string& part : guests.Unjudged()) std::printf("not judged  %s\n", part.c_str());
-  sim::RunReport report = store.RunWith(seed, settings, std::move(options));
+  sim::Trace trace;
+  sim::RunSettings recorded = settings;
+  if (dump_.wanted() && recorded.recording == nullptr) recorded.recording = &trace;
+  sim::RunReport report = store.RunWith(seed, recorded, std::move(options));
   history_ = std::exchange(report.history, std::nullopt);
-  const std::string summary = reports::RunSummary(report, replay) + dump_.text();
+  const std::string summary =
+      reports::RunSummary(report, replay) + (dump_.wanted() ? dump_.Text(*recorded.recording) : "");
   return ShownRun{sim::ResultOf(std::move(report)), summary};
 }
 
@@ -140,7 +139,7 @@ bool StoreHooks::WriteRunFiles() {
 
 void StoreHooks::CompleteTrace(sim::Trace* trace) const {
   if (!trace->failure.has_value()) return;
-  trace->failure->promise = reports::PromiseOf(trace->failure->failure.oracle);
+  trace->failure->promise = sim::PromiseOf(trace->failure->failure.oracle);
 }
 
 absl::Status StoreHooks::CompleteCampaign(CampaignPlan* plan, CampaignHeader* header) {

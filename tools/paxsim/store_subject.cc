@@ -65,7 +65,7 @@ std::string StoreSubject::WriteFailure(const sim::FailureCase& failing,
   const sim::StoreCase& stored = sim::StoreCase::Of(*failing.scenario);
   return scenarios::WriteFailure(
       {stored.scenario(), failing.seed, failing.until, failing.continue_past, stored.bug(),
-       failing.failure, failing.trace_hash},
+       failing.failure, failing.trace_hash, failing.commit, failing.robustness},
       remarks);
 }
 
@@ -77,7 +77,9 @@ absl::StatusOr<sim::FailureCase> StoreSubject::ParseFailure(std::string_view tex
                           read.until,
                           read.continue_past,
                           read.failure,
-                          read.trace_hash};
+                          read.trace_hash,
+                          read.commit,
+                          read.robustness};
 }
 
 }  // namespace paxosstore::paxsim

@@ -24,12 +24,15 @@ struct Program {
 
 void AddRun(const CliCommand& app, const Program& program);
 void AddCampaign(const CliCommand& app, const Program& program);
+void AddCompare(const CliCommand& app, const Program& program);
 void AddMerge(const CliCommand& app, const Program& program);
 void AddReplay(const CliCommand& app, const Program& program);
 void AddShrink(const CliCommand& app, const Program& program);
+void AddWhy(const CliCommand& app, const Program& program);
+void AddDebug(const CliCommand& app, const Program& program);
 
-// Runs the command that the arguments select, and returns its exit code. Returns kBadUsage instead
-// of kPassed if the standard output could not be written.
+// Adds --version, runs the command that the arguments select, and returns its exit code. Returns
+// kBadUsage instead of kPassed if the standard output could not be written.
 int RunCommandLine(CommandLine& line, int argc, char** argv);
 
 // Prints `why` to standard error, and returns the exit code for bad usage.

@@ -11,6 +11,7 @@
 #include "net/console/progress_line.h"
 #include "sim/os/host.h"
 #include "sim/os/replace_file.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -53,18 +54,43 @@ absl::StatusOr<sim::FailureCase> ReadFailureFile(const std::string& path,
 
 bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::string& path,
                       const Program& program) {
+  sim::FailureCase stored = failing;
+  stored.commit = ProgramCommit();
   const std::string text =
-      program.subject->WriteFailure(failing, Remarks(failing, shrunk, path, program.name));
+      program.subject->WriteFailure(stored, Remarks(failing, shrunk, path, program.name));
   if (ReplaceFile(path, text).ok()) return true;
   std::fprintf(stderr, "%s: cannot be written\n", path.c_str());
   return false;
 }
 
-sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max) {
+std::optional<int> OpenFailure(const std::string& path, const Program& program,
+                               sim::FailureCase* failing) {
+  absl::StatusOr<sim::FailureCase> stored = ReadFailureFile(path, *program.subject);
+  if (!stored.ok()) return Refuse(stored.status());
+  *failing = *std::move(stored);
+  return program.hooks->Prepare(*failing->scenario, failing->seed, path);
+}
+
+absl::Status RefreshFailure(const std::string& path, sim::FailureCase* failing,
+                            const sim::RunSettings& settings) {
+  const sim::RunResult result = sim::Rerun(*failing, settings);
+  if (!result.failure.has_value()) {
+    return absl::FailedPreconditionError(
+        path + ": does not fail any more; `replay` also tries its neighbours");
+  }
+  failing->failure = *result.failure;
+  failing->trace_hash = result.trace_hash;
+  failing->robustness = {};
+  return absl::OkStatus();
+}
+
+sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max,
+                                const TimeLimit& limit) {
   ProgressLine progress(sim::HostConsole(), sim::HostClock());
   sim::ShrinkOptions options;
   options.runs_max = runs_max;
   options.progress = [&](const std::string& step, uint64_t runs, const sim::FailureCase& best) {
+    if (limit.Reached()) return false;
     if (!progress.IsDue()) return true;
     const sim::CaseSize size = sim::SizeOf(*best.scenario);
     progress.Show(absl::StrFormat("%d runs, %d faults, %d operations; now: %s", runs, size.faults,

@@ -7,6 +7,7 @@
 
 #include "sim/shrink/shrink.h"
 #include "tools/paxsim_commands/commands.h"
+#include "tools/paxsim_commands/time_limit.h"
 
 namespace paxosstore::paxsim {
 
@@ -20,9 +21,20 @@ bool WriteFailureFile(const sim::FailureCase& failing, bool shrunk, const std::s
 absl::StatusOr<sim::FailureCase> ReadFailureFile(const std::string& path,
                                                  const sim::Subject& subject);
 
-// Shrinks (minimizes) `failing` in at most `runs_max` runs, and shows the progress on standard
-// error.
-sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max);
+// Reads the stored failure at `path` into `*failing`, and prepares the program for it. If that
+// fails, prints why and returns the exit code.
+std::optional<int> OpenFailure(const std::string& path, const Program& program,
+                               sim::FailureCase* failing);
+
+// Runs `*failing`, which was read from `path`, and updates it with how it fails in this build.
+// Returns an error if it passes.
+absl::Status RefreshFailure(const std::string& path, sim::FailureCase* failing,
+                            const sim::RunSettings& settings = {});
+
+// Shrinks (minimizes) `failing` in at most `runs_max` runs and within `limit`, and shows the
+// progress on standard error.
+sim::ShrinkResult ShrinkShowing(sim::FailureCase failing, uint64_t runs_max,
+                                const TimeLimit& limit);
 
 }  // namespace paxosstore::paxsim
 

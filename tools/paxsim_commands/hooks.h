@@ -65,7 +65,7 @@ class CommandHooks {
   }
 
   // ReplayOtherFile and ShrinkOtherFile let the program handle a file that is not a stored failure.
-  // `in_words` is true if --story or --verbose was given.
+  // `in_words` is true if a flag such as --story or --event asks for details of the run.
   virtual std::optional<int> ReplayOtherFile(const std::string& /*file*/, bool /*in_words*/,
                                              TraceOutput& /*trace*/) {
     return std::nullopt;

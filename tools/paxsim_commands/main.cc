@@ -4,10 +4,12 @@
 #include <filesystem>
 
 #include "tools/paxsim_commands/commands.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 
 int RunCommandLine(CommandLine& line, int argc, char** argv) {
+  line.Version(ProgramVersion(std::filesystem::path(argv[0]).filename().string()));
   const int code = line.Run(argc, argv);
   if (code != kPassed || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)) return code;
   return Refuse("the standard output cannot be written");
@@ -20,11 +22,14 @@ int RunCommands(int argc, char** argv, const sim::Subject& subject, const std::s
   AddRun(line, program);
   AddCampaign(line, program);
   AddMerge(line, program);
+  AddCompare(line, program);
   AddReplay(line, program);
   AddShrink(line, program);
+  AddWhy(line, program);
+  AddDebug(line, program);
   line.Footer(
       "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file,\n"
-      "128 + N ended early by signal N (campaign).");
+      "125 this build cannot run the file (replay), 128 + N ended early by signal N.");
   return RunCommandLine(line, argc, argv);
 }
 

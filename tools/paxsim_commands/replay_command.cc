@@ -1,13 +1,19 @@
 // paxsim replay: repeats a stored failure bit for bit.
 #include <cstdio>
+#include <filesystem>
 #include <memory>
 #include <string>
 
 #include "absl/strings/str_format.h"
+#include "net/console/progress_line.h"
+#include "sim/os/host.h"
 #include "sim/shrink/failure_case.h"
+#include "sim/shrink/neighbours.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/failure_files.h"
+#include "tools/paxsim_commands/run_flags.h"
 #include "tools/paxsim_commands/trace_output.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -18,15 +24,46 @@ struct ReplayFlags {
   std::string file;
   bool verbose = false;
   bool story = false;
+  SettingsFlags settings;
+  std::optional<uint64_t> event;
+  uint32_t neighbours = sim::kNeighboursByDefault;
+  std::optional<uint32_t> neighbour;
   TraceOutput trace;
 };
 
-int Judge(const sim::FailureCase& stored, const sim::RunResult& report) {
-  if (!report.failure.has_value()) {
-    std::printf("It does not fail any more; the stored failure was: %s: %s\n",
-                stored.failure.oracle.c_str(), stored.failure.what.c_str());
-    return kPassed;
+// Decides whether a stored failure that passes is fixed. `again` is the command that replays it.
+int JudgeNeighbours(const sim::FailureCase& stored, uint32_t count, const std::string& again) {
+  std::fflush(stdout);
+  ProgressLine progress(sim::HostConsole(), sim::HostClock());
+  std::string oracle;
+  const std::optional<uint32_t> found =
+      sim::FindFailingNeighbour(stored, count, [&](uint32_t number, const sim::RunResult& result) {
+        if (progress.IsDue()) progress.Show(absl::StrFormat("neighbour %d of %d", number, count));
+        if (result.failure.has_value()) oracle = result.failure->oracle;
+      });
+  progress.Clear();
+  if (found.has_value()) {
+    absl::PrintF(
+        "NOT fixed: the stored run passes, but \"%s\" still fails %s (neighbour %d of %d).\n  %s "
+        "--neighbour %d --story\n",
+        oracle, sim::NeighbourOf(stored, *found).difference, *found, count, again, *found);
+    return kFailureFound;
   }
+  absl::PrintF("The stored failure was: %s: %s\n", stored.failure.oracle, stored.failure.what);
+  if (stored.robustness.failed == 0) {
+    absl::PrintF("This case is not known to survive changes of timing, so also run a campaign.\n");
+  }
+  if (count == 0) {
+    absl::PrintF("The stored run does not fail any more. No neighbours were tried.\n");
+  } else {
+    absl::PrintF("Fixed: it does not fail any more, nor with %d neighbouring timings and seeds.\n",
+                 count);
+  }
+  return kPassed;
+}
+
+// REQUIRES: `report` has a failure.
+int CompareWithStored(const sim::FailureCase& stored, const sim::RunResult& report) {
   if (report.trace_hash == stored.trace_hash && report.failure->what == stored.failure.what) {
     absl::PrintF("As stored, bit for bit: trace hash %016x\n", report.trace_hash);
   } else if (report.failure->oracle == stored.failure.oracle) {
@@ -38,27 +75,60 @@ int Judge(const sim::FailureCase& stored, const sim::RunResult& report) {
   return kFailureFound;
 }
 
-int Execute(ReplayFlags& flags, const Program& program) {
-  CommandHooks& hooks = *program.hooks;
-  const bool in_words = flags.story || flags.verbose;
-  if (const auto code = hooks.ReplayOtherFile(flags.file, in_words, flags.trace)) return *code;
-  const absl::StatusOr<sim::FailureCase> stored = ReadFailureFile(flags.file, *program.subject);
-  if (!stored.ok()) return Refuse(stored.status());
-  if (const auto code = hooks.Prepare(*stored->scenario, stored->seed, flags.file)) return *code;
-  sim::RunSettings settings = sim::SettingsOf(*stored);
+int Replay(ReplayFlags& flags, const sim::FailureCase& stored, std::optional<Instant> until,
+           const Program& program) {
+  std::string again = ShellQuoted(program.name) + " replay " + ShellQuoted(flags.file);
+  sim::Neighbour run{stored, sim::SettingsOf(stored), ""};
+  if (flags.neighbour.has_value()) {
+    run = sim::NeighbourOf(stored, *flags.neighbour);
+    again += " --neighbour " + std::to_string(*flags.neighbour);
+  }
+  if (until.has_value()) run.settings.until = until;
+  run.settings.last_event = flags.event;
+  again += QuotedArguments(flags.settings.Arguments({}));
+  if (flags.event.has_value()) again += " --event " + std::to_string(*flags.event);
+  const bool stops = until.has_value() || flags.event.has_value();
+
+  sim::RunSettings settings = run.settings;
   if (flags.verbose) {
     settings.trace = [](const std::string& line) { std::printf("%s\n", line.c_str()); };
   }
   if (!flags.trace.Prepare(&settings.recording)) return kBadUsage;
-  const std::string again = ShellQuoted(program.name) + " replay " + ShellQuoted(flags.file);
-  const auto shown = hooks.Show(*stored->scenario, stored->seed, settings, again);
+  const auto shown = program.hooks->Show(*stored.scenario, run.failing.seed, settings, again);
   if (!shown.has_value()) return kBadUsage;
-  if (flags.story && shown->result.failure.has_value()) {
-    for (const std::string& line : sim::TellStory(*stored)) std::printf("%s\n", line.c_str());
+  const sim::RunResult& result = shown->result;
+  if (flags.story && (result.failure.has_value() || stops)) {
+    for (const std::string& line :
+         stored.scenario->TellStory(run.failing.seed, run.settings, sim::kStoryLines))
+      std::printf("%s\n", line.c_str());
   }
   std::printf("%s", shown->summary.c_str());
   if (!flags.trace.Write(again)) return kBadUsage;
-  return Judge(*stored, shown->result);
+  if (!stored.commit.empty() && stored.commit != ProgramCommit())
+    absl::PrintF("Stored by commit %s; this is commit %s.\n", stored.commit, ProgramCommit());
+  if (result.failure.has_value()) return CompareWithStored(stored, result);
+  if (stops) {
+    absl::PrintF("Stopped at %s, after event %d. The stored failure is at %s, event %d.\n",
+                 ToString(result.ended_at), result.events, ToString(stored.failure.moment.time),
+                 stored.failure.moment.event);
+  }
+  return stops || flags.neighbour ? kPassed : JudgeNeighbours(stored, flags.neighbours, again);
+}
+
+int Execute(ReplayFlags& flags, const Program& program) {
+  CommandHooks& hooks = *program.hooks;
+  const absl::StatusOr<sim::RunSettings> given = flags.settings.Parse();
+  if (!given.ok()) return Refuse(given.status());
+  const bool in_detail =
+      flags.story || flags.verbose || given->until || flags.event || flags.neighbour;
+  if (const auto code = hooks.ReplayOtherFile(flags.file, in_detail, flags.trace)) return *code;
+  sim::FailureCase stored;
+  if (OpenFailure(flags.file, program, &stored).has_value()) {
+    // Another commit may know the field, the test or the bug that the file names.
+    std::error_code ignored;
+    return std::filesystem::is_regular_file(flags.file, ignored) ? kCannotRun : kBadUsage;
+  }
+  return Replay(flags, stored, given->until, program);
 }
 
 }  // namespace
@@ -75,6 +145,15 @@ void AddReplay(const CliCommand& app, const Program& program) {
       .Required();
   replay.Flag("--story", &flags->story, "Print the story of the failure: what happened, and when");
   replay.Flag("--verbose", &flags->verbose, "Print every message, fault and answer");
+  replay.Text("--until", &flags->settings.until, "Stop at this virtual time, such as 2.5s");
+  replay.Number("--event", &flags->event, "Stop after the event with this number", 1);
+  replay.Number("--neighbours", &flags->neighbours,
+                "If the stored run passes, try this many runs with other timings and seeds", 0,
+                1'000'000);
+  replay.Number("--neighbour", &flags->neighbour, "Run the neighbour with this number instead", 1);
+  replay.Footer(
+      "The exit codes suit `git bisect run`: 0 fixed, 1 the run or a neighbour fails,\n"
+      "125 this build cannot run the file. 2 means a bad flag or a missing file.");
   flags->trace.AddTo(replay);
   program.hooks->AddReplayFlags(replay);
   replay.Runs([flags, program] { return Execute(*flags, program); });

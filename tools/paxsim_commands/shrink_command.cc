@@ -18,6 +18,7 @@ struct ShrinkFlags {
   SettingsFlags settings;
   std::string out;
   uint64_t runs = 3000;
+  std::string time;
 };
 
 // Runs the seed of the scenario and returns its failure.
@@ -38,19 +39,26 @@ std::string OutPath(const ShrinkFlags& flags, const sim::FailureCase& failing,
 }
 
 int ShrinkAndWrite(const ShrinkFlags& flags, sim::FailureCase failing, const Program& program) {
+  TimeLimit limit;
+  if (const absl::Status started = limit.Start(flags.time); !started.ok()) return Refuse(started);
   std::printf("%s: %s\n", failing.failure.oracle.c_str(), failing.failure.what.c_str());
   std::printf("before: %s\n", sim::DescribeSize(*failing.scenario).c_str());
-  sim::ShrinkResult result = ShrinkShowing(std::move(failing), flags.runs);
+  std::fflush(stdout);
+  sim::ShrinkResult result = ShrinkShowing(std::move(failing), flags.runs, limit);
   std::printf("after:  %s (%llu runs%s)\n", sim::DescribeSize(*result.smallest.scenario).c_str(),
               static_cast<unsigned long long>(result.runs),
-              result.finished ? "" : "; not finished, see --runs");
+              result.finished ? "" : "; not finished: shrink the file again to continue");
+  if (const sim::Robustness robustness = result.smallest.robustness; robustness.runs > 0) {
+    std::printf("robust: it fails in %u of %u runs with slightly different latencies\n",
+                robustness.failed, robustness.runs);
+  }
   const std::string path = OutPath(flags, result.smallest, *program.subject);
   if (!WriteFailureFile(result.smallest, result.finished, path, program)) {
     return kBadUsage;
   }
   std::printf("replay: %s replay %s --story\n", ShellQuoted(program.name).c_str(),
               ShellQuoted(path).c_str());
-  return kPassed;
+  return limit.ExitCode();
 }
 
 int Execute(const ShrinkFlags& flags, const Program& program) {
@@ -64,15 +72,12 @@ int Execute(const ShrinkFlags& flags, const Program& program) {
     return ShrinkAndWrite(flags, *std::move(failing), program);
   }
   if (const auto code = hooks.ShrinkOtherFile(flags.source)) return *code;
-  absl::StatusOr<sim::FailureCase> stored = ReadFailureFile(flags.source, *program.subject);
-  if (!stored.ok()) return Refuse(stored.status());
-  if (const auto code = hooks.Prepare(*stored->scenario, stored->seed, flags.source)) return *code;
-  stored->continue_past = sim::SettingsOf(*stored, *settings).continue_past;
-  const sim::RunResult result = sim::Rerun(*stored);
-  if (!result.failure.has_value()) return Refuse(flags.source + ": does not fail any more");
-  stored->failure = *result.failure;
-  stored->trace_hash = result.trace_hash;
-  return ShrinkAndWrite(flags, *std::move(stored), program);
+  sim::FailureCase stored;
+  if (const auto code = OpenFailure(flags.source, program, &stored)) return *code;
+  stored.continue_past = sim::SettingsOf(stored, *settings).continue_past;
+  if (const absl::Status fails = RefreshFailure(flags.source, &stored); !fails.ok())
+    return Refuse(fails);
+  return ShrinkAndWrite(flags, std::move(stored), program);
 }
 
 }  // namespace
@@ -93,6 +98,9 @@ void AddShrink(const CliCommand& app, const Program& program) {
               "Write the result to this file; default: SCENARIO-SEED" +
                   program.subject->FailureEnding() + ", or SOURCE");
   shrink.Number("--runs", &flags->runs, "Stop after this many runs");
+  shrink.Text(
+      "--time", &flags->time,
+      "Stop after this time, such as 30s. As after Ctrl-C, the smallest case so far is written");
   shrink.Runs([flags, program] { return Execute(*flags, program); });
 }
 

@@ -7,6 +7,7 @@
 #include "reports/trace/perfetto.h"
 #include "reports/units.h"
 #include "tools/paxsim_commands/commands.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -60,6 +61,7 @@ bool TraceOutput::Prepare(sim::Trace** recording) {
 bool TraceOutput::Write(const std::string& replay) {
   if (path_.empty()) return true;
   trace_.replay = replay;
+  trace_.commit = ProgramCommit();
   hooks_->CompleteTrace(&trace_);
   const Form& form = *FormOf(path_);
   if (!WriteText(path_, form.write(trace_))) {

@@ -62,7 +62,7 @@ foreach(folder core/runtime sim/campaign sim/check sim/disk sim/faults sim/kerne
   file(GLOB headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.h")
   install(FILES ${headers} DESTINATION "${include}/${folder}" COMPONENT paxsim)
 endforeach()
-foreach(name buggify check codec counter fiber ids mix_seed name_hash named shell_quoted sometimes status_macros)
+foreach(name buggify check codec counter decision fiber ids mix_seed name_hash named shell_quoted sometimes status_macros)
   install(FILES "${CMAKE_SOURCE_DIR}/core/base/${name}.h" DESTINATION "${include}/core/base" COMPONENT paxsim)
 endforeach()
 install(FILES "${CMAKE_SOURCE_DIR}/net/console/progress_line.h" DESTINATION "${include}/net/console" COMPONENT paxsim)
@@ -72,4 +72,5 @@ configure_package_config_file(paxsimConfig.cmake.in paxsimConfig.cmake INSTALL_D
   PATH_VARS CMAKE_INSTALL_INCLUDEDIR CMAKE_INSTALL_LIBDIR)
 write_basic_package_version_file(paxsimConfigVersion.cmake COMPATIBILITY SameMinorVersion)
 install(FILES "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfig.cmake" "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfigVersion.cmake"
+  "${CMAKE_SOURCE_DIR}/cmake/Commit.cmake"
   DESTINATION "${package}" COMPONENT paxsim)

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/collection.h"
 #include "core/model/command_table.h"
@@ -36,7 +37,10 @@ Reply EvaluateHsetnx(const Command& command, Keyspace& keys) {
   if (hash.wrong_type()) return WrongTypeError();
   const bool there = hash.Get(command.args[1]).has_value();
   if (there && PLANTED_BUG(kRefusedFieldIsSet)) hash.Put(command.args[1], command.args[2]);
-  if (there) return Reply::Integer(0);
+  if (there) {
+    DECISION(CurrentObject(), "refuses to set field {}, which exists", command.args[1]);
+    return Reply::Integer(0);
+  }
   hash.Put(command.args[1], command.args[2], /*is_new=*/true);
   return Reply::Integer(1);
 }

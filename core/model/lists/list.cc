@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::model {
@@ -126,6 +127,8 @@ void List::Insert(End side, std::string_view place, std::string value) {
       side == End::kLeft ? PlaceBetween(next, here, side) : PlaceBetween(here, next, side);
   items_.Put(between, std::move(value), /*is_new=*/true);
   span_.gaps = !PLANTED_BUG(kGapsForgotten);
+  DECISION(CurrentObject(), "inserts an element inside a list (its places have gaps: {})",
+           span_.gaps);
   Note();
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
 #include "core/model/commands/families.h"
@@ -80,6 +81,8 @@ Reply Move(Keyspace& keys, const std::string& source, End from, const std::strin
     return Reply::Bulk(list.Get(list.PlaceOf(0)));
   }
   std::string value = List(keys, source).Pop(from);
+  DECISION(CurrentObject(), "pops {} from list {} of {} elements, to push it to {}", value, source,
+           elements, target);
   if (PLANTED_BUG(kRotationLosesLast) && source == target) return Reply::Bulk(std::move(value));
   List(keys, target).Push(to, value);
   return Reply::Bulk(std::move(value));

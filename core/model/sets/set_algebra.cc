@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "absl/container/btree_set.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -90,6 +91,8 @@ Reply StoreSet(const Command& command, Keyspace& keys, Operation operation) {
   if (AnyOther(keys, sources)) return WrongTypeError();
   if (PLANTED_BUG(kTargetClearedFirst)) keys.Erase(command.args[0]);
   const Members result = operation(keys, sources);
+  DECISION(CurrentObject(), "stores the members {}, computed from the sets {}, in {}", result,
+           sources, command.args[0]);
   keys.Erase(command.args[0]);
   Scattered target(keys, command.args[0], KeyType::kSet);
   for (const std::string& member : result) target.Add(member);

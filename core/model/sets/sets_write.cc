@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -43,6 +44,7 @@ Reply EvaluateSpop(const Command& command, Keyspace& keys) {
   std::vector<std::string> picked = set.Pick(static_cast<uint64_t>(*count), seed);
   const std::vector<std::string> gone = MUTATE(
       kOthersTakenThanTold, picked, set.Pick(static_cast<uint64_t>(*count), args.size() + seed));
+  DECISION(CurrentObject(), "pops the members {} of set {}", gone, command.args[0]);
   for (const std::string& member : gone) set.Delete(member);
   return several ? Reply::Set(Bulks(std::move(picked))) : FirstBulk(std::move(picked));
 }
@@ -57,6 +59,8 @@ Reply EvaluateSmove(const Command& command, Keyspace& keys) {
   if (!Scattered(keys, source, KeyType::kSet).Has(member)) return Reply::Integer(0);
   if (source == target) return Reply::Integer(1);
   const bool known = Scattered(keys, target, KeyType::kSet).Has(member);
+  DECISION(CurrentObject(), "moves member {} from set {} to {} (is there already: {})", member,
+           source, target, known);
   if (known && PLANTED_BUG(kMovedMemberStays)) return Reply::Integer(1);
   // Each set is looked up again, because key entries move in memory when one is added or removed.
   Scattered(keys, source, KeyType::kSet).Delete(member);

@@ -4,6 +4,7 @@
 #include <functional>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::model {
@@ -45,6 +46,8 @@ std::optional<Score> SortedSet::ScoreOf(std::string_view member) const {
 
 void SortedSet::Put(std::string_view member, Score score) {
   const std::optional<Score> before = ScoreOf(member);
+  DECISION(CurrentObject(), "gives member {} of {} the score {} (before: {})", member, key_, score,
+           before);
   members_.Put(member, Encode(score), /*is_new=*/!before.has_value());
   if (before.has_value()) {
     const std::string old = PositionOf(*before, member);
@@ -64,6 +67,7 @@ void SortedSet::Put(std::string_view member, Score score) {
 bool SortedSet::Remove(std::string_view member) {
   const std::optional<Score> score = ScoreOf(member);
   if (!score.has_value()) return false;
+  DECISION(CurrentObject(), "removes member {} with score {} from {}", member, score, key_);
   const std::string position = PositionOf(*score, member);
   members_.items().Remove(Stored(position), /*counts=*/false);
   if (!PLANTED_BUG(kRanksCountRemoved)) ranks_.Removed(position);

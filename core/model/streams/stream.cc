@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore::model {
@@ -91,6 +92,8 @@ void Stream::Trim(StreamId id) {
   items_.Remove(NameOf(id));
   StreamHead head = head_;
   if (!PLANTED_BUG(kTrimKeepsLength)) --head.length;
+  DECISION(CurrentObject(), "trims entry {} from a stream, whose length goes from {} to {}", id,
+           head_.length, head.length);
   SetHead(head);
 }
 

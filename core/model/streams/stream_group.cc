@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/element_name.h"
 
@@ -179,6 +180,7 @@ void StreamGroup::SetPending(std::span<const StreamId> ids, const Delivery& deli
 bool StreamGroup::Acknowledge(StreamId id) {
   const std::optional<Delivery> before = FindPending(id);
   if (!before.has_value()) return false;
+  DECISION(CurrentObject(), "acknowledges stream entry {} of consumer {}", id, before->consumer);
   stream_.items().Remove(NameOf(kPending, Encode(id)));
   stream_.items().Remove(NameOf(kPendingOf, WithLength(before->consumer) + Encode(id)));
   if (!PLANTED_BUG(kReceiptKeepsCount)) AddToPending(before->consumer, -1);

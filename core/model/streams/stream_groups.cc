@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -128,6 +129,8 @@ std::vector<Reply> DeliverNew(Stream& stream, StreamGroup& group, const StreamRe
     head.last = MUTATE(kGroupSkipsEntries, id, stream.head().last);
     head.entries_read = EntriesReadAfterOne(stream, head);
   }
+  DECISION(CurrentObject(), "delivers the entries {} to consumer {}, and moves its group to {}",
+           ids, options.consumer, head.last);
   group.SetHead(head);
   if (!options.no_acknowledgement && !PLANTED_BUG(kDeliveredNotPending))
     group.SetPending(ids, {std::string(options.consumer), now_ms, 1});

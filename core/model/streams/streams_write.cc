@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -76,6 +77,8 @@ Reply EvaluateXadd(const Command& command, Keyspace& keys) {
       MUTATE(kTrimmedIdsGivenAgain, stream.head().last, stream.Last().value_or(StreamId()));
   auto id = NewId(args[at], last, keys.now_ms());
   if (auto* refused = std::get_if<Reply>(&id)) return std::move(*refused);
+  DECISION(CurrentObject(), "appends entry {} to stream {}, after {}", std::get<StreamId>(id),
+           args[0], last);
   stream.Append(std::get<StreamId>(id), args.subspan(at + 1));
   if (trim.length.has_value() || trim.least.has_value()) Trim(stream, trim);
   return Reply::Bulk(ToString(std::get<StreamId>(id)));

@@ -3,6 +3,7 @@
 #include <optional>
 #include <variant>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
 #include "core/model/commands/families.h"
@@ -37,6 +38,8 @@ void Write(Keyspace& keys, const std::string& key, const std::string& value,
   KeyEntry& entry = keys.Put(key);
   entry.value = value;
   entry.expires_at_ms = MUTATE(kExpiryInWholeSeconds, expires_at_ms, expires_at_ms / 1000 * 1000);
+  DECISION_IF(expires_at_ms != 0, CurrentObject(), "lets key {} expire at {} ms; the time is {} ms",
+              key, entry.expires_at_ms, keys.now_ms());
 }
 
 Reply ValueOrNull(const KeyEntry* entry) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/element_name.h"
 #include "core/model/errors.h"
@@ -45,6 +46,7 @@ void Table::Put(std::string_view key, const Row* before, const Row& row) {
   if (before != nullptr) {
     const Datum& then = Indexed(schema_, *before);
     if (then == now) return;
+    DECISION(CurrentObject(), "changes the indexed column of row {}", key);
     if (!IsNull(then)) elements_.Remove(EntryPrefix(then).append(key), /*counts=*/false);
   }
   if (PLANTED_BUG(kIndexMissesChanges) && before != nullptr) return;

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -49,6 +50,7 @@ Reply PutRow(Table& table, RowChange change, RowWrite write) {
   const Row none(schema.columns.size());
   Row row = MUTATE(kUpsertForgetsOthers, before.value_or(none), none);
   if (auto error = Change(schema, std::move(change), row, is_new)) return *std::move(error);
+  DECISION(CurrentObject(), "writes row {} (is new: {})", key, is_new);
   table.Put(key, before.has_value() ? &*before : nullptr, row);
   return Reply::Integer(is_new || write == RowWrite::kUpdate ? 1 : 0);
 }

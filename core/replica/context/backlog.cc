@@ -3,6 +3,7 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/context/shard_core.h"
@@ -32,6 +33,9 @@ uint64_t Backlog::OnWrite(const EntryRecord& record) {
     bytes += value->payload.size() + value->effects.size() + value->window.size();
   if (of_log_ == 0) awaited_since_ = core_->TimeOfTurn();
   of_log_ += bytes;
+  DECISION_IF(IsHalfFull(), kWholeNode,
+              "has a backlog of {} bytes in the log and {} in the engine (limit: {})", of_log_,
+              of_engine_, core_->options.backlog_bytes_max);
   return bytes;
 }
 
@@ -54,6 +58,7 @@ void Backlog::OnApplied(std::string_view object, const ElementBatch& batch) {
 void Backlog::FlushIfDue() {
   if (flushing_ || of_engine_ <= core_->options.backlog_bytes_max / 4) return;
   flushing_ = true;
+  DECISION(kWholeNode, "flushes the engine, whose backlog is {} bytes", of_engine_);
   core_->seam.engine->Flush(core_->IfDurable([this, flushed = of_engine_] {
     flushing_ = false;
     of_engine_ -= flushed;
@@ -83,6 +88,7 @@ bool Backlog::HoldsBackWrites() {
 void Backlog::OnShrunk() {
   if (!has_held_back_ || IsHalfFull()) return;
   has_held_back_ = false;
+  DECISION(kWholeNode, "has room for writes again: its backlog is {} bytes", Counted());
   if (!PLANTED_BUG(kHeldBackForEver)) core_->scheduler->RescheduleAll();
 }
 
@@ -93,6 +99,7 @@ bool Backlog::IsFull() const {
 bool Backlog::Ignores(const Message& message) {
   if (!IsFull() || !LeadsToWrites(message)) return false;
   SOMETIMES(kIgnoredForBacklog);
+  DECISION(kWholeNode, "ignores {}: its disk has a backlog of {} bytes", message, Counted());
   ignored_at_ = core_->TimeOfTurn();
   return true;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/runtime/backoff.h"
@@ -62,6 +63,7 @@ void Heartbeats::Send(NodeId node, bool asks) {
   beat.hears = members_->health.ReceivesFrom(node);
   told_unheard_.erase(node);
   if (!beat.hears && !asks) told_unheard_.insert(node);
+  DECISION_IF(!beat.hears, kWholeNode, "tells node {} that it hears nothing from it", node);
   beat.votes = members_->generations->knows_all;
   beat.has_room = core_->seam.store->HasRoom();
   beat.echo = members_->wall_clock.ClockOf(node);
@@ -77,6 +79,8 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   // A replica that believes its messages are not arriving refuses its clients, so it must learn at
   // once that they arrive again.
   const bool is_back = told_unheard_.contains(from) && !PLANTED_BUG(kReturnAwaitsHeartbeat);
+  DECISION_IF(told_unheard_.contains(from), kWholeNode, "hears node {} again (answers at once: {})",
+              from, beat.first || is_back);
   // The sender may need what this replica remembers about it before it can vote.
   if (beat.first || is_back) Send(from);
   // Record the log length even if the sender does not know all objects yet, because the votes that
@@ -84,6 +88,9 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   // as new, and must not then compare that disk's log with this one.
   const bool is_empty = members_->generations->blank != 0 && !PLANTED_BUG(kEmptyDiskRemembersLogs);
   if (generation == members_->generations->Of(from) && !is_empty) {
+    DECISION_IF(members_->generations->LogOf(from) == 0 && beat.log_upto > 0, kWholeNode,
+                "first notes that the log of node {} has {} records (its own disk is empty: {})",
+                from, beat.log_upto, members_->generations->blank != 0);
     members_->generations.LearnLogLength(from, beat.log_upto);
   }
   if (!members_->generations.rejoining() &&
@@ -92,12 +99,17 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
 }
 
 bool Heartbeats::IsOutdated(Generation own, Generation known, uint64_t known_upto) const {
+  DECISION_IF(known != own || known_upto > core_->seam.store->durable_upto(), kWholeNode,
+              "checks whether its data is stale: it has generation {} with {} records, and a peer "
+              "knows {} with {}",
+              own, core_->seam.store->durable_upto(), known, known_upto);
   if (PLANTED_BUG(kOldFolderBelieved)) return false;
   return known > own || (known == own && known_upto > core_->seam.store->durable_upto());
 }
 
 void Heartbeats::StopAsOutdated(NodeId witness) {
   SOMETIMES(kOldFolderFound);
+  DECISION(kWholeNode, "stops: node {} has seen newer data of this node", witness);
   core_->Fail(absl::AbortedError("the data directory is stale: node " + ToString(witness) +
                                  " has seen newer data of this node"));
 }

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
 
@@ -58,6 +59,9 @@ void Members::BeginGeneration() {
   if (!PLANTED_BUG(kReadRoundReused)) {
     core_->last_round = generation << 56 | (opening & 0xFFFFFF) << 32;
   }
+  DECISION(kWholeNode,
+           "begins generation {}, start {}, of shard {}, and numbers its queries from {}",
+           generation, opening, core_->seam.shard, core_->last_round);
 }
 
 bool Members::Receive(NodeId from, Generation generation, const Heartbeat& beat) {

@@ -5,6 +5,7 @@
 
 #include "absl/container/inlined_vector.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -41,7 +42,12 @@ bool PeerHealth::Receive(NodeId from, Generation generation, const Heartbeat& be
   CHECK(peers_.contains(from));
   detector.OnHeartbeat(from, core_->TimeOfTurn());
   const bool votes = beat.votes && generation == (*generations_)->Of(from);
-  peers_[from] = {/*met=*/true, core_->TimeOfTurn(), beat.hears, votes, beat.has_room};
+  Peer& peer = peers_[from];
+  DECISION_IF(peer.votes != votes || peer.hears_us != beat.hears || peer.has_room != beat.has_room,
+              kWholeNode,
+              "notes a change of node {} (votes: {}, hears this node: {}, has disk space: {})",
+              from, votes, beat.hears, beat.has_room);
+  peer = {/*met=*/true, core_->TimeOfTurn(), beat.hears, votes, beat.has_room};
   return votes;
 }
 
@@ -136,6 +142,8 @@ bool PeerHealth::TooFewHaveRoom(const Group& group) const {
   if (here && PeersWhere(group, [](const Peer& peer) { return !peer.has_room; }).none())
     return false;
   ReplicaSet have_room = PeersWhere(group, [](const Peer& peer) { return peer.has_room; });
+  DECISION(kWholeNode, "counts the peers {} as having disk space (itself: {})",
+           group.NodesIn(have_room), here);
   return !group.IsQuorum(have_room.set(group.self, here));
 }
 

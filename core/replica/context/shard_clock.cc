@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -24,12 +25,19 @@ void ShardClock::Stamp(model::ObjectState& state) const {
   const std::optional<WallTime> earliest = time_.Now(others, own, now);
   state.stamp_ms = model::kNoTime;
   state.margin_ms = 0;
-  if (!earliest.has_value()) return;
+  if (!earliest.has_value())
+    return DECISION(CurrentObject(),
+                    "evaluates without a time: too few clocks agree with its own, {} ms", own.ms);
   state.stamp_ms = std::max(*earliest, time_.Latest(others, own, now)).ms;
   if (PLANTED_BUG(kLifeBeginsAtHeardTime)) state.stamp_ms = earliest->ms;
   // Clocks show whole milliseconds, so a time to live may have begun almost a millisecond after its
   // stamp.
   state.margin_ms = std::max<int64_t>(state.stamp_ms - earliest->ms, 1);
+  DECISION_IF(model::CountKeys(state).expiring > 0 || std::abs(own.ms - earliest->ms) > 1,
+              CurrentObject(),
+              "evaluates at time {} ms with a margin of {}: its own clock shows {}, the cluster's "
+              "at least {}",
+              state.stamp_ms, state.margin_ms, own.ms, earliest->ms);
 }
 
 }  // namespace paxosstore

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -30,6 +31,7 @@ Duration ShardCore::RestAfterRepair(Duration took, Duration least) {
 void ShardCore::Fail(absl::Status status) {
   if (failed) return;
   SOMETIMES(kStoreFailed);
+  DECISION(kWholeNode, "stops shard {}: {}", seam.shard, status);
   failed = true;
   events->OnFailure();
   if (seam.on_failure == nullptr) return;

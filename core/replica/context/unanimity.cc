@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -44,6 +45,8 @@ void Unanimity::NoteLag(Duration lag) {
 
 void Unanimity::OnLate(const ObjectLog& log, Duration took) {
   SOMETIMES(kThirdVoteLate);
+  DECISION(CurrentObject(), "stops waiting for the third vote after {} (its usual lag: {})", took,
+           lag_);
   ++core_->stats.late_votes;
   NoteLag(took);
   const Group& group = log.group();

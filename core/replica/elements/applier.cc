@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/held_entries.h"
@@ -28,10 +29,13 @@ void Applier::OnLoaded(Object& object) {
   const EntryId applied = engine.Applied(object.name);
   object.engine.has_data = applied != EntryId() || !engine.ImportProgress(object.name).empty();
   if (applied <= object.log().chosen()) return;
+  DECISION(object.name, "finds the engine at entry {}, ahead of the log at {}", applied,
+           object.log().chosen());
   if (applied != object.log().pending_entry() || !object.log().HoldsPendingValue()) {
     return Drop(object);
   }
   SOMETIMES(kEngineKnewItWasChosen);
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   object.protocol.LearnPending(step);
   objects_->CarryOut(object, std::move(step));
@@ -42,6 +46,8 @@ Applier::Level Applier::BringUp(Object& object) {
   Unlink<ApplyTag>(object);
   const EntryId chosen = object.log().chosen();
   if (!HasElements(object.log().chosen_value())) {
+    DECISION_IF(object.engine.has_data, object.name,
+                "needs no elements at entry {}, but the engine has some", chosen);
     object.engine.unapplied.clear();
     if (object.IsCopying()) copies_->End(object);
     if (!object.engine.has_data || PLANTED_BUG(kDeletedElementsStay)) return Level::kCurrent;
@@ -61,6 +67,8 @@ Applier::Level Applier::BringUp(Object& object) {
   }
   ElementBatch batch;
   if (Gather(object, applied, &batch)) return Give(object, chosen, batch);
+  DECISION(object.name, "cannot bring its elements from entry {} to {}: the log has a gap", applied,
+           chosen);
   if (!core_->failed) GiveUpToGap(object, applied);
   if (core_->failed) return Level::kFailed;
   if (!object.IsCopying()) copies_->Enqueue(object.name);
@@ -113,6 +121,8 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
     if (value->elements != Value::Elements::kChanged) break;
   }
   if (PLANTED_BUG(kGapApplied) && values.size() > 1) values.resize(1);
+  DECISION(object.name, "gathers the effects of {} entries to get from entry {} to {}",
+           values.size(), applied, object.log().chosen());
   CHECK(applied.value() + values.size() == object.log().chosen().value() ||
         values.back()->elements != Value::Elements::kChanged);
   for (auto value = values.rbegin(); value != values.rend(); ++value) {
@@ -141,11 +151,14 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
   }
   core_->backlog.OnApplied(object.name, batch);
   if (PLANTED_BUG(kReleasedEarly)) core_->seam.store->Release(object.name, entry);
+  DECISION(object.name, "applies {} changes up to entry {} to the engine", batch.ops.size(), entry);
   if (object.IsCopying() && entry == object.log().chosen()) copies_->End(object);
   return Level::kCurrent;
 }
 
 void Applier::Drop(Object& object) {
+  DECISION(object.name, "drops its elements at entry {} (recorded as chosen: {})",
+           object.log().chosen(), !object.log().needs_mark());
   object.held.Forget();
   object.engine.has_data = false;
   ++drops_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/element_digest.h"
@@ -96,6 +97,9 @@ void Comparer::Receive(NodeId from, const CompareReply& reply) {
     SOMETIMES(kElementsCompared);
     return;
   }
+  DECISION(piece_.object,
+           "finds that its elements of entry {} have digest {}, and those of node {} have {}",
+           piece_.entry, piece_.digest, from, reply.digest);
   piece_.told[group.IndexOf(from)] = reply.digest;
   const auto agrees = [&](ReplicaIndex i) { return piece_.told[i] == reply.digest; };
   if (!group.IsQuorum(group.Where(agrees))) return;

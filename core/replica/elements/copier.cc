@@ -6,6 +6,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/held_entries.h"
@@ -47,6 +48,7 @@ void Copier::Replace(Object& object, const absl::Status& status) {
   CHECK(!status.ok());
   if (!absl::IsDataLoss(status)) return core_->Fail(status);
   SOMETIMES(kElementsDamaged);
+  DECISION(object.name, "replaces its elements: {}", status);
   ++core_->stats.damaged_elements;
   object.ForgetDecoded();
   applier_->Drop(object);
@@ -105,6 +107,11 @@ void Copier::AskDonor(Object& object, bool again) {
   query.object = object.name;
   query.round = copying.round;
   query.chosen = object.log().chosen();
+  DECISION(object.name,
+           "asks node {} for the elements from entry {} to {}, waits {}, and takes replies to "
+           "queries {} to {}",
+           group.nodes[copying.donor], query.since, query.chosen, wait, copying.first_round,
+           copying.round);
   members_->Send(group.nodes[copying.donor], std::make_shared<const Message>(std::move(query)));
   Arm(wait);
 }
@@ -155,6 +162,8 @@ void Copier::OnTimer() {
       if (core_->failed) return;
       if (!object->IsCopying()) continue;
       SOMETIMES(kCopyAskedNext);
+      DECISION(object->name, "has had no useful reply from its donor (entry {} has elements: {})",
+               object->log().chosen(), HasElements(object->log().chosen_value()));
       object->engine.copying->donor =
           (object->engine.copying->donor + 1) % object->log().group().size;
       object->engine.copying->timeout =
@@ -181,6 +190,8 @@ bool Copier::TakeOwnEntries(Object& object) {
   own.entries = EntriesAfter(core_, object, own.since, BUGGIFY(kTinyPieces) ? 1 : bytes_max);
   if (own.entries.empty()) return core_->failed;
   SOMETIMES(kCopyTookOwnEntries);
+  DECISION(object.name, "continues its copy with {} entries of its own log after {}",
+           own.entries.size(), own.since);
   // If these entries turn out to be useless, the timer asks a donor next.
   copying.first_round = copying.round = core_->NextRound();
   Take(object, own);
@@ -190,6 +201,7 @@ bool Copier::TakeOwnEntries(Object& object) {
 void Copier::Receive(NodeId from, const ElementsReply& reply) {
   Object* object = objects_->Find(reply.object);
   if (object == nullptr) return;
+  const DecisionScope scope(object->name);
   ProtocolStep step;
   object->protocol.ReceiveChosen(reply.newer, step);
   objects_->CarryOut(*object, std::move(step));
@@ -204,7 +216,9 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
   Copying& copying = *object->engine.copying;
   const Group& group = object->log().group();
   if (reply.round < copying.first_round || reply.round > copying.round || !group.Contains(from))
-    return;
+    return DECISION(object->name,
+                    "discards the elements from node {}: query {} is not among {} to {}", from,
+                    reply.round, copying.first_round, copying.round);
   copying.donor = group.IndexOf(from);
   Take(*object, reply);
 }
@@ -217,12 +231,19 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
   const std::string progress = engine.ImportProgress(object.name);
   if (!copying.copy.RestsOn(applied, progress) && !PLANTED_BUG(kCopyRestsOnNothing)) {
     SOMETIMES(kCopyLostItsBase);
+    DECISION(object.name, "restarts its copy: the engine has moved to entry {}", applied);
     copying.copy =
         ElementCopy(applied, progress, core_->options.CappedBytes(ElementCopy::kGatheredMax));
     return AskDonor(object);
   }
   // A reply with a version that this replica does not yet know to be chosen cannot be used.
   const EntryId version = reply.entries.empty() ? reply.version : reply.entries.back().entry;
+  const DecisionScope scope(object.name);
+  DECISION(
+      object.name,
+      "gets {} entries and {} elements from entry {} to {}; its engine is at {}, its log at {}",
+      reply.entries.size(), reply.changes.size(), reply.since, version, applied,
+      object.log().chosen());
   ElementCopy::Step step;
   if (version <= object.log().chosen()) step = copying.copy.Receive(reply);
   const uint64_t bytes = step.kind == ElementCopy::Step::Kind::kNothing ? 0 : BytesOf(reply);
@@ -265,6 +286,7 @@ void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCop
                                     : core_->stats.copied_by_changes);
   }
   SOMETIMES(kCopyEnded);
+  DECISION(object.name, "ends its copy at entry {}", step.entry);
   if (step.entry > core_->seam.engine->Applied(object.name)) {
     if (applier_->Give(object, step.entry, step.batch) == Applier::Level::kFailed) return;
     MakeDurable(object);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/held_entries.h"
 
@@ -24,7 +25,7 @@ void Donor::Receive(NodeId from, const ElementsQuery& query) {
   const Instant began = core_->Now();
   if (rested_at_ - began > kOwedMax ||
       core_->seam.network->Underway(from) > core_->options.CappedBytes(kUnderwayMax))
-    return;
+    return DECISION(query.object, "is too busy to give node {} elements", from);
   Answer(from, query);
   rested_at_ = std::max(rested_at_, began) + std::min(core_->Now() - began, kAnswerMax) * 2;
 }
@@ -42,6 +43,8 @@ void Donor::Answer(NodeId from, const ElementsQuery& query) {
   applier_->BringUp(*object);
   if (core_->failed) return;
   if (HasElements(object->log().chosen_value())) Give(*object, query, &reply);
+  DECISION(query.object, "gives node {} {} entries and {} elements of entry {}, since entry {}",
+           from, reply.entries.size(), reply.changes.size(), reply.version, reply.since);
   if (!core_->failed) members_->Send(from, std::make_shared<const Message>(std::move(reply)));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -42,6 +43,8 @@ void ObjectElements::OnTimer() {
     Object& object = unapplied_.front();
     unapplied_.pop_front();
     if (applier.BringUp(object) != Applier::Level::kBehind) continue;
+    DECISION(object.name, "lacks elements of entry {} (may start a copy now: {})",
+             object.log().chosen(), copies.HasRoom());
     // The entries in memory can go: the copy fetches their effects together with the missing ones.
     object.engine.unapplied.clear();
     if (copies.HasRoom()) copier.Start(object, /*wanted=*/false);
@@ -84,6 +87,8 @@ void ObjectElements::ApplyAll() {
 void ObjectElements::OnDurable(std::string_view object, EntryId entry) {
   const uint64_t kept = core_->options.kept_entries;
   if (core_->failed || entry.value() <= kept) return;
+  DECISION(object, "releases entries up to {}: the engine has entry {} on disk",
+           entry.value() - kept, entry);
   core_->seam.store->Release(object, EntryId(entry.value() - kept));
 }
 

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -46,6 +47,8 @@ Listing ListAfter(const std::string& after, EntryStore& store, const StorageEngi
 void MovedSlotCleaner::Remove() {
   if (sweeping_ || done_in_ == epoch() || PLANTED_BUG(kLeftoversStay)) return;
   if (!members_->configuration.changed() || members_->configuration.groups.empty()) return;
+  DECISION(kWholeNode, "begins to remove the objects that it does not hold in configuration {}",
+           members_->configuration.id);
   begun_in_ = epoch();
   cursor_.clear();
   some_were_busy_ = false;
@@ -95,6 +98,7 @@ void MovedSlotCleaner::RemoveRecord(const std::string& name) {
   CHECK(members_->groups.Of(name) == nullptr);
   if (!core_->seam.store->SummaryOf(name).has_value()) return;
   SOMETIMES(kObjectRemoved);
+  DECISION(name, "removes its record: slot {} has moved away", SlotOfObject(name));
   if (IsDefaultObject(name)) objects_->inheritance.Detach(SlotOfObject(name));
   core_->seam.store->Write(RemovalOf(name), Done());
 }

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
@@ -85,7 +86,10 @@ absl::Status Reconfiguration::Change(MemberChange change) {
   const Configuration& now = members_->configuration;
   ASSIGN_OR_RETURN(Configuration next, AfterChange(now, change));
   if (next.id == now.id) return absl::OkStatus();
-  RETURN_IF_ERROR(MayChangeNow(change, next));
+  const absl::Status allowed = MayChangeNow(change, next);
+  DECISION(kWholeNode, "checks the change to {}, with the last state transfer done on {}: {}", next,
+           membership().taken_over, allowed);
+  RETURN_IF_ERROR(allowed);
   if (change.member.blank == Generations::kBlankWithoutNumber) {
     return absl::UnavailableError("the new node had not finished starting");
   }
@@ -98,6 +102,7 @@ absl::Status Reconfiguration::Change(MemberChange change) {
     member.generation = std::max(member.generation, newest);
   }
   if (!adopting() && !std::exchange(proposing_, true)) {
+    DECISION(kWholeNode, "proposes {}", next);
     if (core_->seam.observer != nullptr) core_->seam.observer->OnChangeProposed(next);
     requests_->Queue(ReplaceConfiguration(ObjectName(), now, next),
                      [this, alive = core_->alive](const Result&) {
@@ -156,6 +161,7 @@ absl::Status Reconfiguration::CheckNextCanVote(const MemberChange& change,
         others += (others.empty() ? "" : ",") + ToString(node);
       }
     }
+    DECISION(kWholeNode, "counts {} of the future group {} as voting", voters, group.nodes);
     if (IsQuorum(voters, group)) continue;
     return absl::UnavailableError(
         "the members that are up would not form a quorum after the change; not known to be "
@@ -172,6 +178,8 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
   const ConfigurationId own = members_->configuration.id;
   if (message.configuration < own && core_->Now() >= quiet_until_[from]) {
     SOMETIMES(kOlderConfigurationRefused);
+    DECISION(kWholeNode, "tells node {}, which is in configuration {}, of {}", from,
+             message.configuration, own);
     quiet_until_[from] = core_->Now() + kTellAgainAfter;
     Notify(from);
   }
@@ -187,15 +195,28 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
     if (is_small && early_.size() < core_->options.Capped(kEarlyMax) &&
         !PLANTED_BUG(kEarlyMessagesDropped))
       early_.emplace_back(from, frame);
+    DECISION(kWholeNode,
+             "cannot handle a message of node {} from configuration {} in {} yet; {} messages are "
+             "buffered",
+             from, message.configuration, own, early_.size());
     return false;
   }
-  if (message.configuration < own && !PLANTED_BUG(kOlderConfigurationHeard)) return false;
+  if (message.configuration < own && !PLANTED_BUG(kOlderConfigurationHeard)) {
+    DECISION(kWholeNode, "drops a message of node {} from configuration {}: it is in {}", from,
+             message.configuration, own);
+    return false;
+  }
   if (members_->groups.all().empty()) return false;
   // A replica that lost its disk may have known of a change. Then the new member has received its
   // votes, and has to be among the replicas that discard them.
   const bool rejoins = std::holds_alternative<RejoinQuery>(message.body);
-  return !rejoins || !ChangeMayBeChosen() || hooks_.forces_recovery() ||
-         PLANTED_BUG(kRejoinsAmongFormerMembers);
+  if (!rejoins) return true;
+  const bool may_change = ChangeMayBeChosen();
+  const bool admits =
+      !may_change || hooks_.forces_recovery() || PLANTED_BUG(kRejoinsAmongFormerMembers);
+  DECISION_IF(may_change, kWholeNode, "{} the rejoining node {} while a change may be chosen",
+              admits ? "answers" : "ignores", from);
+  return admits;
 }
 
 bool Reconfiguration::ChangeMayBeChosen() {
@@ -217,6 +238,10 @@ void Reconfiguration::Inspect(const Object& object) {
 }
 
 void Reconfiguration::Receive(NodeId from, const MembersNotice& notice) {
+  DECISION_IF(notice.taken_over &&
+                  (!taken_over_.contains(from) || taken_over_.at(from) != notice.configuration.id),
+              kWholeNode, "learns that node {} has finished the state transfer of configuration {}",
+              from, notice.configuration.id);
   // A replica that lost its disk withdraws its report that it has finished the state transfer.
   taken_over_[from] = notice.taken_over ? notice.configuration.id : ConfigurationId();
   Adopt(notice.configuration);
@@ -251,6 +276,8 @@ void Reconfiguration::Adopt(const Configuration& newer) {
   if (waits_with_empty_disk &&
       (own->blank == generations.blank || PLANTED_BUG(kAnyEmptyDiskJoins))) {
     SOMETIMES(kJoinedAsNew);
+    DECISION(kWholeNode, "joins as a new member: disk {} was added, and it has disk {}", own->blank,
+             generations.blank);
     members_->generations.JoinAsNew(own->generation);
   }
   for (const Member& member : newer.members) {
@@ -258,6 +285,7 @@ void Reconfiguration::Adopt(const Configuration& newer) {
     if (is_news && !PLANTED_BUG(kGenerationsNotHandedOn))
       members_->generations.LearnGeneration(member.id, member.generation);
   }
+  DECISION(kWholeNode, "adopts {}, and writes it to disk", newer);
   members_->generations.Adopt(newer);
   const auto count_by = [this, newer] { CountBy(newer); };
   members_->generations.Write(count_by);
@@ -269,6 +297,7 @@ void Reconfiguration::CountBy(const Configuration& durable) {
   if (cleaner_.in_flight()) {
     return core_->seam.store->Barrier(core_->IfDurable([this, durable] { CountBy(durable); }));
   }
+  DECISION(kWholeNode, "counts quorums by {} from now on", durable);
   const std::vector<NodeId> before = members_->configuration.Nodes();
   if (!is_member()) members_->BeginGeneration();
   members_->Regroup(durable);

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -44,6 +45,10 @@ void StateTransfer::Start() {
   for (const SlotGroup& group : members_->configuration.AllGroups()) {
     if (group.since > last && group.Has(core_->seam.self)) due_ = due_ | group.slots;
   }
+  DECISION(kWholeNode,
+           "starts the state transfer of configuration {} for slots {}, changed since {}; it last "
+           "finished that of {}",
+           members_->configuration.id, due_, last, members_->generations->taken_over);
   due_.empty() ? Finish() : List();
 }
 
@@ -65,6 +70,9 @@ void StateTransfer::List() {
         std::erase_if(page_.objects, [this](const std::string& name) {
           return !due_.Contains(SlotOfObject(name));
         });
+        DECISION(kWholeNode,
+                 "will transfer {} objects (last page: {}, keys: {}, unthrottled reads: {})",
+                 page_.objects.size(), page_.finished, keys_, hurry_for_);
         ReadSome();
       }));
 }
@@ -100,6 +108,7 @@ void StateTransfer::ReadSome() {
 // members never learn of the write's entry, so they have promised nothing after it.
 void StateTransfer::OnRead(std::string name, bool read) {
   CHECK_GT(reading_, 0u);
+  DECISION(name, "{} the object in its state transfer", read ? "has read" : "will retry");
   if (read) {
     ++taken_;
     Object* object = objects_->Find(name);
@@ -126,7 +135,11 @@ void StateTransfer::Rest() {
 
 void StateTransfer::Finish() {
   CHECK_EQ(reading_, 0u);
+  DECISION(kWholeNode, "has transferred {} objects (the listing was finished: {})", taken_,
+           page_.finished);
   auto write_down = InThisRun([this] {
+    DECISION(kWholeNode, "records the end of the state transfer of configuration {}",
+             members_->configuration.id);
     members_->generations.EndStateTransfer(members_->configuration.id);
     members_->generations.Write(InThisRun([this] {
       SOMETIMES(kTakenOver);

@@ -6,6 +6,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/objects/backoff.h"
@@ -41,8 +42,10 @@ void Alarms::Set(Object& object, const ProtocolStep::SetAlarm& set) {
   }
   core_->seam.executor->Cancel(object.host.timer);
   if (set.wait.kind == Wait::Kind::kBackoff) return BackOff(object, set);
-  object.host.timer = core_->seam.executor->After(
-      TimeFor(object, set), core_->Guarded([this, &object] { OnAlarm(object); }));
+  const Duration wait = TimeFor(object, set);
+  DECISION(object.name, "sets a timer of {} to {}", wait, set.alarm);
+  object.host.timer =
+      core_->seam.executor->After(wait, core_->Guarded([this, &object] { OnAlarm(object); }));
 }
 
 // Waits for a backoff before the next attempt. If a majority is far away, the backoff is barely
@@ -57,7 +60,11 @@ void Alarms::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
       return BackOff(object, set);
     OnAlarm(object);
   };
-  object.host.timer = core_->seam.executor->After(TimeFor(object, set), core_->Guarded(on_end));
+  const Duration wait = TimeFor(object, set);
+  DECISION(object.name, "backs off for {} to {} (mean: {}, highest promise: {}, silent: {})", wait,
+           set.alarm, set.wait.mean, HighestPromise(object.log()),
+           object.log().group().NodesIn(members_->health.Silent(object.log().group())));
+  object.host.timer = core_->seam.executor->After(wait, core_->Guarded(on_end));
 }
 
 void Alarms::Stop(Object& object) {
@@ -82,6 +89,9 @@ void Alarms::AskHowFar(Object& object) {
 void Alarms::OnAlarm(Object& object) {
   object.host.timer = TimerId();
   const Alarm alarm = object.protocol.alarm();
+  const DecisionScope scope(object.name);
+  DECISION(object.name, "wakes on its timer to {} (highest promise: {})", alarm,
+           HighestPromise(object.log()));
   if (alarm == Alarm::kRecovery) return AskWitnessesAgain(object);
   if (alarm == Alarm::kResend) {
     ++core_->stats.resends;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -31,6 +32,8 @@ void CommitNotices::SendAll() {
   while (!owed_.empty()) {
     Object& object = owed_.front();
     if (WouldOvertakeValue(object)) {
+      DECISION(object.name, "delays the notice of entry {}, which would overtake its value",
+               object.log().chosen());
       Forget(*later.emplace_back(&object));
     } else {
       Send(object);
@@ -55,6 +58,8 @@ void CommitNotices::Hurry(Object& object) {
 void CommitNotices::Send(Object& object) {
   if (!IsLinked<NoticeTag>(object)) return;
   Forget(object);
+  DECISION(object.name, "notifies the other replicas that entry {} is chosen",
+           object.log().chosen());
   PaxosMessage notice = object.log().MakeNotice(/*with_value=*/false);
   notice.object = object.name;
   members_->SendToOthers(object.log().group(), std::make_shared<const Message>(std::move(notice)));

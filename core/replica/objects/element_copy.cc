@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/objects/entry_effects.h"
@@ -63,6 +64,8 @@ ElementCopy::Step ElementCopy::Receive(const ElementsReply& reply) {
 // `since_`.
 ElementCopy::Step ElementCopy::BeginImage() {
   SOMETIMES(kCopyFellBackToImage);
+  DECISION(CurrentObject(),
+           "copies all elements: the donor does not know the changes since entry {}", since_);
   Step step;
   step.kind = importing_ ? Step::Kind::kDrop : Step::Kind::kMore;
   if (importing_) {
@@ -112,6 +115,9 @@ ElementCopy::Step ElementCopy::ReceivePiece(const ElementsReply& reply) {
   }
   top_ = std::max(top_, reply.version);
   const bool whole_pass = (first || PLANTED_BUG(kCopyEndsWithOnePass)) && reply.finished;
+  DECISION(CurrentObject(),
+           "takes a piece of entry {} (first of its pass: {}, last: {}, completes the copy: {})",
+           reply.version, first, reply.finished, whole_pass);
   if (!whole_pass) {
     SOMETIMES_IF(!first && reply.version != base_, kCopyPiecesDiffered);
     base_ = first ? reply.version : std::min(base_, reply.version);
@@ -140,6 +146,9 @@ ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry
   gathered_bytes_ += BytesOf(batch);
   std::move(batch.ops.begin(), batch.ops.end(), std::back_inserter(gathered_.ops));
   if (gathered_bytes_ > gathered_max_) {
+    DECISION(CurrentObject(),
+             "restarts its copy as an import: {} bytes are too many to keep in memory",
+             gathered_bytes_);
     Restart();
     step.kind = Step::Kind::kDrop;
     return step;

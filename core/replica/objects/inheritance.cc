@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -28,12 +29,18 @@ const Object* Inheritance::DefaultOf(std::string_view name) {
 void Inheritance::OnLoaded(Object& object, const Object* from) {
   if (IsDefaultObject(object.name)) return;
   ListOf(SlotOfObject(object.name)).push_back(object);
-  if (from == nullptr) return;
+  if (from == nullptr)
+    return DECISION_IF(core_->seam.store->counts().defaults > 0, object.name,
+                       "has no record, and inherits nothing (default objects in the store: {})",
+                       core_->seam.store->counts().defaults);
+  DECISION(object.name, "has no record, and inherits entry {} from {}", from->log().chosen(),
+           from->name);
   object.host.inherited.emplace(StateOf(object.log()));
   const Instance& pending = from->log().pending();
   if (pending.durable() == pending.actual()) return;
   // The object must not reveal the inherited vote before a record of it is durable.
   SOMETIMES(kInheritedUnsyncedVote);
+  const DecisionScope scope(object.name);
   object.protocol.SetDurable(pending.durable());
   Record(object);
 }
@@ -51,6 +58,7 @@ void Inheritance::Exclude(const std::vector<std::string>& names) {
   for (const std::string& name : names) {
     if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
     SOMETIMES(kExcludedRecorded);
+    DECISION(name, "gives the object a record: a peer has excluded it from the default object");
     if (Object* object = objects_->Get(name)) Record(*object);
   }
 }
@@ -58,6 +66,7 @@ void Inheritance::Exclude(const std::vector<std::string>& names) {
 void Inheritance::Record(Object& object) {
   const LogState state = StateOf(object.log());
   if (state.chosen == EntryId() && state.pending.promised.IsNone() && !state.recovering) {
+    const DecisionScope scope(object.name);
     ProtocolStep step;
     object.protocol.Promise(kLowestBallot, step);
     return objects_->Do(object, step);
@@ -68,6 +77,7 @@ void Inheritance::Record(Object& object) {
   ++object.host.writes_in_flight;
   core_->seam.store->WriteState(object.name, state, core_->IfDurable([this, &object, state] {
     --object.host.writes_in_flight;
+    const DecisionScope scope(object.name);
     ProtocolStep step;
     object.protocol.MarkDurable(state.chosen.Next(), state.pending, step);
     objects_->CarryOut(object, std::move(step));

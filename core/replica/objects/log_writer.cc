@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/prefetch.h"
 #include "core/paxoslog/default_object.h"
 #include "core/replica/objects/objects.h"
@@ -20,6 +21,7 @@ bool LogWriter::ClaimFormatOf(const EntryRecord& record) {
   if (IsDefaultObject(record.object) || (record.value != nullptr && record.value->skips()))
     format = std::max(format, kDataFormatOfDefaultObjects);
   if (format <= store.data_format()) return true;
+  DECISION(record.object, "raises the data format from {} to {}", store.data_format(), format);
   absl::Status raised = store.RaiseDataFormat(format);
   if (!raised.ok()) core_->Fail(std::move(raised));
   return !core_->failed;
@@ -46,6 +48,7 @@ void LogWriter::Write(Object& object, Effects::Write& write) {
                              --object.host.writes_in_flight;
                              core_->backlog.OnDurable(bytes);
                              if (!state.has_value()) return;
+                             const DecisionScope scope(object.name);
                              ProtocolStep step;
                              object.protocol.MarkDurable(entry, *state, step);
                              objects_->CarryOut(object, std::move(step));
@@ -64,6 +67,7 @@ void LogWriter::CountLive(Object& object) {
 
 EntryRecord LogWriter::TakeMark(Object& object) {
   CHECK(object.log().needs_mark());
+  DECISION(object.name, "records that entry {} is chosen", object.log().chosen());
   EntryRecord mark = object.protocol.ChosenMark();
   mark.object = object.name;
   mark.handle = &object.host.in_store;

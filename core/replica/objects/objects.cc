@@ -8,6 +8,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
@@ -23,6 +24,7 @@ Object* Objects::Get(std::string_view name) {
   EntryStore& store = *core_->seam.store;
   absl::StatusOr<LogState> stored = store.Load(name);
   if (absl::IsDataLoss(stored.status()) && group->size > 1 && store.Forget(name)) {
+    DECISION(name, "forgets its votes: {}", stored.status());
     stored = store.Load(name);
     if (stored.ok()) {
       SOMETIMES(kObjectForgotten);
@@ -45,6 +47,11 @@ Object* Objects::Get(std::string_view name) {
   if (stored->recovering && core_->seam.observer != nullptr) {
     core_->seam.observer->OnRecovering(name, stored->chosen);
   }
+  const DecisionScope scope(name);
+  DECISION(name,
+           "loads entry {} with the pending state ({}) (recovering: {}, owner of the first entry: "
+           "node {})",
+           stored->chosen, stored->pending, stored->recovering, OwnerOfFirstEntry(name));
   Object& object = resident_.Add(std::make_unique<Object>(
       std::string(name),
       ObjectProtocol(group, &core_->pace, *std::move(stored), OwnerOfFirstEntry(name)),
@@ -75,10 +82,13 @@ NodeId Objects::OwnerOfFirstEntry(std::string_view name) const {
 
 void Objects::Regroup() {
   ForEach([this](Object& object) {
+    const DecisionScope scope(object.name);
     ProtocolStep step;
     if (const Group* group = members_->groups.Of(object.name)) {
       object.protocol.Regroup(group, OwnerOfFirstEntry(object.name), step);
     } else {
+      DECISION(object.name, "no longer holds the object in configuration {}",
+               members_->configuration.id);
       object.protocol.Retire(step);
       Notify(&ObjectListener::OnMovedAway, object);
       Unlink<SettleTag>(object);
@@ -102,6 +112,7 @@ void Objects::EndTurn() {
   const size_t keep = BUGGIFY(kEvictAtOnce) ? 0 : core_->options.resident_objects_max;
   resident_.Shrink(keep, core_->options.resident_bytes_max, [this](Object& object) {
     if (core_->failed) return;
+    DECISION(object.name, "evicts the object from memory at entry {}", object.log().chosen());
     // A replica that has lost its disk learns of a new object only from this notice.
     notices_.Send(object);
     if (!object.log().needs_mark()) return;
@@ -126,6 +137,7 @@ void Objects::Propose(Object& object, ValuePtr value) {
   if (unanimous) object.host.proposed_at = core_->Now();
   // The proposal itself notifies the other replicas that the previous entry is chosen.
   if (fast || unanimous) notices_.Forget(object);
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   object.protocol.Propose(std::move(value), step, unanimous);
   CarryOut(object, std::move(step));
@@ -138,6 +150,9 @@ void Objects::OnForwarded(const ForwardQuery& query) {
     members_->health.Suspect();
   if (!MayWrite(query.request)) return;
   const NodeId preferred = members_->Preferred(query.request.object);
+  DECISION_IF(preferred != core_->seam.self, query.request.object,
+              "gets attempt {} of a write that has passed the preferred node {} by",
+              query.round % kAttemptsMax + 1, preferred);
   if (preferred != core_->seam.self && !PLANTED_BUG(kDeadAwaitedTwice))
     unanimity_.OnPassedBy(preferred);
 }
@@ -176,6 +191,9 @@ void Objects::OnChosen(Object& object) {
   EntryStore& store = *core_->seam.store;
   const bool is_short = MUTATE(kMarkedOnlyWhenFull, store.ShortOfRoom(), !store.HasRoom());
   const bool mark_at_once = is_short || BUGGIFY(kMarkAtOnce);
+  DECISION_IF(store.ShortOfRoom(), object.name,
+              "is short of disk space at entry {} (records it as chosen at once: {})",
+              object.log().chosen(), mark_at_once);
   if (object.log().needs_mark() && mark_at_once) writer.MarkChosen(object);
 }
 
@@ -200,6 +218,7 @@ void Objects::Do(Object& object, ProtocolStep& step) {
 void Objects::Receive(Object& object, NodeId from, const ReadReply& reply) {
   if (object.host.sent.has_value())
     (*object.host.sent)[object.log().group().IndexOf(from)].writing = reply.writing;
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   object.protocol.Receive(from, reply, step);
   if (step.caught_up) ++core_->stats.catch_ups;
@@ -208,6 +227,7 @@ void Objects::Receive(Object& object, NodeId from, const ReadReply& reply) {
 
 void Objects::StartRead(Object& object, bool settles) {
   ++core_->stats.quick_reads;
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   object.protocol.StartRead(
       core_->NextRound(), settles,

@@ -1,6 +1,7 @@
 #include "core/replica/objects/pending_watch.h"
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -27,6 +28,8 @@ void PendingWatch::SettleDue() {
     if (!object.log().HoldsPendingValue() || object.log().attempting()) continue;
     if (object.HasBatch() || object.protocol.reading()) continue;
     SOMETIMES(kSettleBegun);
+    DECISION(object.name, "settles entry {}, which has been pending for {}",
+             object.log().pending_entry(), core_->options.settle_after);
     objects_->Settle(object);
   }
   if (!watched_.empty()) Arm(watched_.front().host.settle_at - now);

@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
 
@@ -55,8 +56,13 @@ bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
     pending = stored->pending;
     recovering = stored->recovering;
   }
-  return chosen == query.chosen && (!pending || PLANTED_BUG(kUnchangedDespitePending)) &&
-         (!recovering || PLANTED_BUG(kUnchangedThoughForgotten));
+  const bool unchanged = chosen == query.chosen &&
+                         (!pending || PLANTED_BUG(kUnchangedDespitePending)) &&
+                         (!recovering || PLANTED_BUG(kUnchangedThoughForgotten));
+  DECISION_IF(unchanged, query.object,
+              "confirms to query {} that entry {} is unchanged (pending: {}, recovering: {})",
+              query.round, chosen, pending, recovering);
+  return unchanged;
 }
 
 void ReadAnswers::AnswerInFull(NodeId to, const ReadQuery& query) {

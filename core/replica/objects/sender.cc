@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -54,6 +55,10 @@ bool Sender::MayStillBeRead(Object& object, const ProtocolStep::Send& send) {
     sent.asked = 0;
     return false;
   }
+  DECISION(
+      object.name,
+      "withholds a large value from node {} (it has read the last copy: {}, is writing it: {})",
+      send.to, has_read_on, sent.writing);
   const uint64_t round = core_->NextRound();
   if (sent.asked == 0) sent.asked = round;
   Ask(object, ProtocolStep::Ask{ReplicaSet().set(to), round, /*for_read=*/false});
@@ -76,6 +81,8 @@ void Sender::Send(Object& object, ProtocolStep::Send& send) {
   const bool catches_up = send.message.chosen.has_value() && send.message.chosen->value != nullptr;
   if (catches_up && IsLarge(send.message) &&
       core_->seam.network->Underway(send.to) > core_->options.CappedBytes(kBackedUpBytes)) {
+    DECISION(object.name, "withholds a large chosen value from node {}, whose send queue is full",
+             send.to);
     return;
   }
   if (!PLANTED_BUG(kLargeSentAgain) &&
@@ -86,6 +93,10 @@ void Sender::Send(Object& object, ProtocolStep::Send& send) {
     const Group& group = object.log().group();
     if ((group.IndexOf(send.to) + group.size - group.self) % group.size >= group.Majority()) return;
   }
+  DECISION_IF(IsLarge(send.message), object.name,
+              "sends a large value of {} bytes to node {} (again: {}, bytes queued: {})",
+              ValueBytes(send.message), send.to, send.again,
+              core_->seam.network->Underway(send.to));
   send.message.object = object.name;
   members_->Send(send.to, std::make_shared<const Message>(std::move(send.message)));
 }

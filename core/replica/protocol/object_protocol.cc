@@ -4,6 +4,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/runtime/backoff.h"
@@ -58,6 +59,8 @@ void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) 
   }
   if (!all && !group_->IsQuorum(answers)) return AskOthers(/*all=*/true, silent, step);
   read_->all_asked = all;
+  DECISION(CurrentObject(), "asks nodes {} to confirm entry {} in query {} (silent: {})",
+           group_->NodesIn(ask), log_.chosen(), read_->number, group_->NodesIn(silent));
   step.actions.emplace_back(ProtocolStep::Ask{ask, read_->number, /*for_read=*/true});
 }
 
@@ -82,6 +85,11 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const bool trial_was_clear = !all_current && read_->clear_at == version;
   if (trial_was_clear) SOMETIMES(kReadEndedByTrial);
   if (all_current || trial_was_clear || PLANTED_BUG(kReadWithoutMajority)) {
+    DECISION(CurrentObject(),
+             "may read entry {}: nodes {} of {} have reported, {} with a pending value (clear by a "
+             "trial: {})",
+             version, group_->NodesIn(here), group_->Nodes(), group_->NodesIn(pending),
+             trial_was_clear);
     if (read_->takes_over && !PLANTED_BUG(kTakeoverLeavesPromises)) RepeatPromises(step);
     read_.reset();
     if (!log_.attempting()) StopAlarm(step);
@@ -92,6 +100,8 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
     // The replicas not asked yet may complete a quorum of current reports, or report that the entry
     // is chosen. Either avoids a trial, which costs two syncs and the owner's fast path.
     SOMETIMES(kReadWaitedForPending);
+    DECISION(CurrentObject(), "delays its read of entry {}: nodes {} have a pending value", version,
+             group_->NodesIn(pending));
     if (!read_->all_asked) AskOthers(/*all=*/true, {}, step);
     Set(Alarm::kTrial, Backoff(), step);
     return false;
@@ -101,6 +111,9 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   if (alarm_ == Alarm::kNone && !PLANTED_BUG(kChosenDisarmsReadTimer)) {
     Set(Alarm::kResend, ForAnswer(), step);
   }
+  DECISION_IF(read_->all_asked || alarm_ != Alarm::kResend, CurrentObject(),
+              "delays its read: only nodes {} have reported, and its timer is to {}",
+              group_->NodesIn(here), alarm_);
   return false;
 }
 
@@ -126,6 +139,8 @@ ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
   const AcceptorState& state = log_.pending().durable();
   reply.pending = {state.promised, state.accepted, nullptr};
   reply.recovering = !log_.vouches();
+  DECISION(query.object, "answers query {} with entry {}, promise {} and vote {} (recovering: {})",
+           query.round, reply.chosen, state.promised, state.accepted, reply.recovering);
   if (reply.chosen <= query.chosen) return reply;
   reply.newer = log_.MakeNotice(/*with_value=*/true).chosen;
   const bool has_it = reply.chosen == query.chosen.Next() && !query.holds.IsNone() &&
@@ -145,6 +160,8 @@ bool ObjectProtocol::MayPropose(ProtocolStep& step) {
   if (!foreign || held_back_ || BUGGIFY(kCompeteAtOnce)) return true;
   // Another replica's proposal is in progress. Competing with it at once would only delay both.
   SOMETIMES(kHeldBack);
+  DECISION(CurrentObject(), "holds its write back: ballot {} is in progress",
+           log_.pending().actual().accepted);
   held_back_ = true;
   Set(Alarm::kHoldBack, Backoff(), step);
   return false;
@@ -181,6 +198,10 @@ void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& 
       reading() && (read_->number == reply.round || PLANTED_BUG(kAnswerToOtherQuestion));
   if (!asked) SOMETIMES(kReadAnswerStale);
   if (asked && !reply.recovering) {
+    DECISION(CurrentObject(),
+             "counts the reply of node {} to query {} for query {}: entry {}, pending vote {}; it "
+             "has entry {}",
+             from, reply.round, read_->number, reply.chosen, reply.pending.accepted, log_.chosen());
     read_->reports[group_->IndexOf(from)] = {true, reply.chosen, !reply.pending.accepted.IsNone(),
                                              reply.pending.promised};
   }
@@ -250,6 +271,8 @@ void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
   if (fx.chosen) OnChosen(step);
   step.fell_back |= fx.fell_back;
   if (fx.fell_back) Set(Alarm::kResend, ForAnswer(), step);
+  DECISION_IF(fx.lacks_third, CurrentObject(), "has two votes for ballot {}, and lacks the third",
+              log_.attempt_ballot());
   if (fx.lacks_third && !PLANTED_BUG(kThirdVoteAwaited))
     Set(Alarm::kThirdVote, {Wait::Kind::kThirdVote, {}}, step);
   if (fx.preempted) {
@@ -269,6 +292,9 @@ void ObjectProtocol::OnChosen(ProtocolStep& step) {
   const bool asks_again = reading() && alarm_ == Alarm::kResend;
   const bool stops = PLANTED_BUG(kChosenPutsOffRead) || PLANTED_BUG(kChosenDisarmsReadTimer);
   if (!asks_again || stops) StopAlarm(step);
+  DECISION_IF(reading() || asks_witnesses(), CurrentObject(),
+              "still has queries open after entry {}, and its timer is to {}", log_.chosen(),
+              alarm_);
   if (asks_witnesses()) Set(Alarm::kRecovery, ForAnswer(), step);
   resends_ = 0;
   conflicts_ = 0;
@@ -288,7 +314,10 @@ void ObjectProtocol::StartRecovery(uint64_t round, bool forced, ProtocolStep& st
 void ObjectProtocol::AskAgain(uint64_t round, bool awaited, ProtocolStep& step) {
   alarm_ = Alarm::kNone;
   if (!asks_witnesses()) return;
-  if (resends_ == kResendDoublingsMax && !awaited) return recovery_.reset();
+  if (resends_ == kResendDoublingsMax && !awaited) {
+    DECISION(CurrentObject(), "pauses the recovery of its votes: no request waits for it");
+    return recovery_.reset();
+  }
   if (resends_ < kResendDoublingsMax) ++resends_;
   AskWitnesses(round, step);
 }
@@ -298,12 +327,16 @@ void ObjectProtocol::AskWitnesses(uint64_t round, ProtocolStep& step) {
   recovery_->reports.fill({});
   ReplicaSet others;
   for (ReplicaIndex i = 0; i < group_->size; ++i) others[i] = i != group_->self;
+  DECISION(CurrentObject(), "asks nodes {} what it may have voted, in query {}",
+           group_->NodesIn(others), round);
   step.actions.emplace_back(ProtocolStep::Ask{others, round, /*for_read=*/false});
   Set(Alarm::kRecovery, ForAnswer(), step);
 }
 
 bool ObjectProtocol::Witness(NodeId from, const ReadReply& reply, bool forced, ProtocolStep& step) {
   if (!asks_witnesses() || recovery_->round != reply.round) return false;
+  DECISION(CurrentObject(), "hears from witness {}: entry {}, promise {}, vote {} (recovering: {})",
+           from, reply.chosen, reply.pending.promised, reply.pending.accepted, reply.recovering);
   recovery_->reports[group_->IndexOf(from)] = {true, reply.recovering, reply.chosen, reply.pending};
   return TrustIfWitnessed(forced, step);
 }
@@ -372,6 +405,8 @@ bool ObjectProtocol::OnAlarm(ProtocolStep& step) {
     case Alarm::kRecovery:
       return false;
   }
+  DECISION_IF(alarm == Alarm::kResend, CurrentObject(),
+              "has resent {} times, and its timer is now to {}", resends_, alarm_);
   Add(std::move(fx), /*again=*/true, step);
   return true;
 }
@@ -402,6 +437,9 @@ Wait ObjectProtocol::Backoff() const {
   const Duration round_trips = is_far ? ResendDelay(*pace_, resends_) : Duration();
   const Duration writing =
       MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration());
+  DECISION(CurrentObject(),
+           "bases its backoff on {} conflicts, {} for {} resends, and {} to write {} bytes",
+           conflicts_, round_trips, resends_, writing, log_.PendingBytes());
   return {
       Wait::Kind::kBackoff,
       std::max({ExponentialBackoff::Doubling(pace_->backoff, kBackoffDoublingsMax).At(conflicts_),

@@ -4,6 +4,7 @@
 #define PAXOSSTORE_CORE_REPLICA_PROTOCOL_PROTOCOL_STEP_H_
 
 #include <cstdint>
+#include <string_view>
 #include <variant>
 
 #include "absl/container/inlined_vector.h"
@@ -86,6 +87,27 @@ struct ProtocolStep {
   // True if a newer chosen entry was learned from another replica's read reply.
   bool caught_up = false;
 };
+
+// Returns what a replica does when the alarm fires, as a verb phrase.
+constexpr std::string_view ToString(Alarm alarm) {
+  switch (alarm) {
+    case Alarm::kResend:
+      return "resend";
+    case Alarm::kRetry:
+      return "retry at a higher ballot";
+    case Alarm::kHoldBack:
+      return "propose after its rival";
+    case Alarm::kTrial:
+      return "settle the pending entry";
+    case Alarm::kRecovery:
+      return "ask the witnesses again";
+    case Alarm::kThirdVote:
+      return "do without the third vote";
+    case Alarm::kNone:
+      break;
+  }
+  return "do nothing";
+}
 
 }  // namespace paxosstore
 

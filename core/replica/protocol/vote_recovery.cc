@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -19,13 +20,21 @@ std::optional<Ballot> VoteRecovery::PromiseToTrust(const Group& group, EntryId v
     if (report.chosen < version) continue;
     if (!report.pending.accepted.IsNone() && !PLANTED_BUG(kRecoveryIgnoresAccepted)) {
       SOMETIMES(kRecoveryWaitedForPending);
+      DECISION(CurrentObject(), "may not vote yet: node {} has a pending vote at {}",
+               group.nodes[i], report.pending.accepted);
       return std::nullopt;
     }
     if (PLANTED_BUG(kRecoveryIgnoresPromises)) continue;
     promise = std::max(promise, report.pending.promised);
   }
-  if (!group.IsQuorum(witnesses)) return std::nullopt;
+  if (!group.IsQuorum(witnesses)) {
+    DECISION(CurrentObject(), "may not vote yet: the witnesses {} are no quorum",
+             group.NodesIn(witnesses));
+    return std::nullopt;
+  }
   SOMETIMES_IF(!promise.IsNone(), kRecoveryEndedByPromise);
+  DECISION(CurrentObject(), "may vote after entry {} with promise {}, by the reports of {}",
+           version, promise, group.NodesIn(witnesses));
   return promise;
 }
 
@@ -43,6 +52,9 @@ std::optional<Ballot> VoteRecovery::PromiseIfForced(const Group& group, EntryId 
   }
   if (group.IsQuorum(witnesses)) return std::nullopt;
   SOMETIMES(kMadeDo);
+  DECISION(CurrentObject(),
+           "forces its recovery at entry {} with promise {}, with only the witnesses {}", version,
+           promise, group.NodesIn(witnesses));
   return promise;
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -115,6 +116,9 @@ void AntiEntropy::BeginRound() {
   const EntryStore::Counts counts = core_->seam.store->counts();
   const bool few = round_.differing < core_->options.Capped(kMuch) + counts.objects / 1000;
   core_->stats.objects_behind = few ? 0 : round_.differing;
+  DECISION_IF(round_.differing > 0, kWholeNode,
+              "ends a round of anti-entropy: {} of {} objects differed", round_.differing,
+              counts.objects);
   round_ = {.differing = 0,
             .expected = static_cast<int64_t>(counts.objects),
             .found_little = few && (round_.found_little || !round_.has_gaps),
@@ -189,6 +193,7 @@ NodeId AntiEntropy::ChoosePeer(const Group& group) {
 
 void AntiEntropy::RepairPage(const Page& page) {
   for (const std::string& name : page.behind) {
+    DECISION(name, "finds in anti-entropy that its elements are behind its log");
     if (core_->failed || PLANTED_BUG(kBehindUntilAsked)) break;
     if (!elements_->copies.HasRoom()) {
       const Object* held = objects_->Peek(name);
@@ -241,6 +246,8 @@ uint32_t AntiEntropy::Settle() {
       continue;
     }
     SOMETIMES(kAntiEntropySettled);
+    DECISION(name, "settles entry {}, which anti-entropy found pending",
+             object->log().pending_entry());
     objects_->Settle(*object);
     ++begun;
   }
@@ -275,7 +282,11 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   VersionDigestReply& reply = answers.reply;
   if (enough) reply.upto = page.upto;
   const auto answer = [&](const std::string& name, EntryId its, EntryId own) {
-    if (its != own) answers.left.push_back({name, its, own});
+    if (its != own) {
+      DECISION(name, "finds in anti-entropy that node {} has entry {}, and itself {}", from, its,
+               own);
+      answers.left.push_back({name, its, own});
+    }
   };
   auto mine = ours.begin();
   for (const VersionDigest::Item& item : digest.items) {
@@ -361,6 +372,10 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   const bool we_hold = theirs == ours.Next() && (!object->Idle() || IsLinked<SettleTag>(*object)) &&
                        objects_->sender.IsLarge(log.pending().actual().value);
   if ((they_hold || we_hold) && !PLANTED_BUG(kAntiEntropyRepeatsLarge)) return false;
+  DECISION(object->name,
+           "{} node {} (its entry: {}, own: {}, written recently: {}, bytes queued: {})",
+           ours > theirs ? "sends its value to" : "asks for the value of", to, theirs, ours,
+           is_recent, core_->seam.network->Underway(to));
   ++core_->stats.catch_ups;
   if (ours > theirs) SOMETIMES(kAntiEntropyGave);
   if (ours < theirs) SOMETIMES(kAntiEntropyAsked);
@@ -381,6 +396,10 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
   step_.differing += reply.differ;
   if (step_.awaited > 0 && --step_.awaited > 0) return;
   const uint32_t found = std::exchange(step_.differing, 0) + Settle();
+  DECISION_IF(
+      found > 0, kWholeNode,
+      "ends a step of anti-entropy at '{}' with {} differences (the inventory is running: {})",
+      cursor_, found, inventory_->FetchesAll());
   // Do not overtake the inventory, which obeys the rate limit that the operator has set.
   if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
   const bool much = !round_.found_little || found >= core_->options.Capped(kMuch) ||
@@ -405,6 +424,7 @@ void AntiEntropy::HurryOn(bool repairs) {
         // `took` is how long the peer and the disk were busy with the step.
         const Duration took = core_->Now() - step_.begun;
         const Duration rest = repairs ? core_->RestAfterRepair(took, took * 2) : took;
+        DECISION_IF(repairs, kWholeNode, "hurries anti-entropy: the next step follows in {}", rest);
         core_->seam.executor->After(rest, core_->Guarded([this, number] {
           if (number == step_.number) NextStep();
         }));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -95,6 +96,7 @@ void Collector::FindSlots() {
   for (auto slot = store.NextSlotWithTombstone(0); slot.has_value();
        slot = store.NextSlotWithTombstone(*slot + 1)) {
     if (plans_.contains(*slot) || members_->groups.OfSlot(*slot) == nullptr) continue;
+    DECISION(kWholeNode, "plans to collect the tombstones of slot {}", *slot);
     Schedule(*slot, LifetimeIn(*slot) - core_->options.tombstone_lifetime);
   }
 }
@@ -227,6 +229,8 @@ void Collector::VisitTombstone(Object& object, const Object& default_object, Pla
 
 void Collector::Propose(Object& object, ValuePtr value) {
   if (!object.protocol.idle()) return;
+  DECISION(object.name, "proposes value {} to skip from entry {} to {}", value,
+           object.log().chosen(), value->skip_to);
   proposing_.push_back(object.name);
   objects_->Propose(object, std::move(value));
 }
@@ -260,11 +264,17 @@ void Collector::Remove(const std::string& name, EntryId version) {
     return;
   if (!HasStateOfDefault(*object, *default_object) && !PLANTED_BUG(kRemovedWithoutSkip)) return;
   objects_->SendNotice(*object);
+  DECISION(name,
+           "tries to remove its tombstone of entry {}, value {}; the default object has entry {}, "
+           "value {}",
+           version, object->log().chosen_value(), default_object->log().chosen(),
+           default_object->log().chosen_value());
   if (!objects_->Evict(name)) {
     removable_.emplace(name, version);
     return;
   }
   SOMETIMES(kTombstoneRemoved);
+  DECISION(name, "removes its tombstone");
   ++core_->stats.tombstones_removed;
   store.Write(RemovalOf(name), Done());
 }

@@ -1,5 +1,6 @@
 #include "core/replica/repair/damaged_files.h"
 
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -20,6 +21,7 @@ void DamagedFiles::Poll() {
         files_.files[0] +
         "), and their content is not yet restored from the other nodes; check this node's disk"));
   }
+  DECISION(kWholeNode, "looks for what it has lost with the damaged files {}", files_.files);
   phase_ = Phase::kLooking;
 }
 
@@ -38,6 +40,7 @@ void DamagedFiles::Check(bool all_seen) {
   }
   if (!missing_.empty() || !members_->generations->knows_all) return;
   SOMETIMES(kQuarantineEmptied);
+  DECISION(kWholeNode, "deletes the damaged files {}: their content is restored", files_.files);
   core_->seam.store->EmptyQuarantine(files_.files);
   files_ = {};
   phase_ = Phase::kNothing;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -21,7 +22,9 @@ constexpr int64_t kStartedAtOnce = 16;
 // A replica that does not know all objects does not answer, because its list would be mistaken for
 // a complete one. It does answer while the operator forces recovery.
 void Inventory::Receive(NodeId from, const ListQuery& query) {
-  if (!members_->generations->knows_all && !recovery_->IsForced()) return;
+  if (!members_->generations->knows_all && !recovery_->IsForced())
+    return DECISION(kWholeNode,
+                    "does not list its objects for node {}: it does not know all of them", from);
   const auto message = std::make_shared<Message>(
       ListShared(*core_->seam.store, *members_, *objects_,
                  query.with_keys ? core_->seam.self : from, query, core_->options));
@@ -119,6 +122,11 @@ void Inventory::BeginPage(const ListReply& reply) {
   }
   if (!reply.objects.empty()) cursor = reply.objects.back();
   cursor = std::max(cursor, reply.upto);
+  DECISION(kWholeNode,
+           "has to recover {} of the {} objects that node {} lists ({} so far, {} keys at first, "
+           "last page: {})",
+           round_->open.size(), reply.objects.size(), round_->asked, listed, round_->keys_at_first,
+           reply.finished);
   round_->last_page = reply.finished;
   round_->question = 0;
   round_->resting = true;
@@ -157,6 +165,7 @@ void Inventory::OnRecovered(const Object& object) {
 // one without any vote.
 void Inventory::EndWhenDurable() {
   if (PLANTED_BUG(kInventoryEndsUnsynced)) return End();
+  DECISION(kWholeNode, "waits for its log to be durable before it ends the inventory");
   round_->question = 0;
   round_->resting = true;
   core_->seam.store->Barrier(core_->IfDurable([this, among = members_->configuration.id] {
@@ -166,6 +175,8 @@ void Inventory::EndWhenDurable() {
 
 void Inventory::End() {
   SOMETIMES(kInventoryEnded);
+  DECISION(kWholeNode, "ends its inventory with the lists of nodes {}; it shares {} groups with {}",
+           round_->done, members_->groups.all().size(), members_->groups.neighbours());
   round_.reset();
   members_->generations.EndInventory();
   members_->generations.Write([] {});
@@ -175,6 +186,7 @@ void Inventory::End() {
     if (!object.log().recovering() || object.log().chosen() != EntryId()) return;
     const absl::StatusOr<LogState> stored = LoadOrInherit(*core_->seam.store, object.name);
     if (!stored.ok() || stored->recovering) return;
+    const DecisionScope scope(object.name);
     ProtocolStep step;
     object.protocol.Trust(step);
     objects_->Do(object, step);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
 
@@ -11,18 +12,22 @@ namespace paxosstore {
 void Recovery::Start(Object& object) {
   CHECK(object.log().recovering());
   if (object.protocol.asks_witnesses() || generations_->rejoining()) return;
+  DECISION(object.name, "starts to recover its votes after entry {}", object.log().chosen());
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   object.protocol.StartRecovery(core_->NextRound(), /*forced=*/false, step);
   objects_->Do(object, step);
 }
 
 void Recovery::Receive(Object& object, NodeId from, const ReadReply& reply) {
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   if (object.protocol.Witness(from, reply, IsForced(), step)) End(object, std::move(step));
 }
 
 void Recovery::CheckAgain(Object& object) {
   if (!object.protocol.asks_witnesses() || PLANTED_BUG(kRecoveryNeedsAPause)) return;
+  const DecisionScope scope(object.name);
   ProtocolStep step;
   if (object.protocol.TrustIfWitnessed(IsForced(), step)) End(object, std::move(step));
 }
@@ -45,6 +50,8 @@ bool Recovery::ForceRecovery(const std::string& name) {
   if (!object->log().recovering()) return false;
   // Recovery cannot start while the replica is rejoining.
   if (generations_->rejoining()) return true;
+  DECISION(name, "forces the recovery of its votes, as the operator asks");
+  const DecisionScope scope(object->name);
   ProtocolStep step;
   object->protocol.StartRecovery(core_->NextRound(), /*forced=*/true, step);
   objects_->Do(*object, step);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -22,6 +23,8 @@ void Rejoining::Begin() {
   }
   SOMETIMES_IF(members_->generations->blank == 0, kMemoryLost);
   members_->generations.BeginRejoining();
+  DECISION(kWholeNode, "begins to rejoin after generation {} (empty disk: {}), and needs nodes {}",
+           members_->generations->own, members_->generations->blank != 0, Others());
   attempt_ = std::make_unique<Attempt>();
   attempt_->timeout = core_->options.resend_after;
   // Rejoining must resume after a restart, because some replicas may know the new generation by
@@ -51,6 +54,7 @@ void Rejoining::AskAll() {
   for (const NodeId node : Others()) Ask(node);
   core_->seam.executor->After(attempt_->timeout, core_->Guarded([this, round = attempt_->round] {
     if (attempt_ == nullptr || attempt_->round != round) return;
+    DECISION(kWholeNode, "still waits for nodes {} to rejoin", Awaited());
     attempt_->timeout =
         ExponentialBackoff{core_->options.resend_after, core_->options.request_timeout}.After(
             attempt_->timeout);
@@ -72,6 +76,10 @@ void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   // A generation that this disk has not announced belongs to the disk's replacement. This replica
   // must not use that generation to report its own outdated state of the objects.
   const Generation announced = std::max(generations.own, generations.Of(core_->seam.self));
+  DECISION(kWholeNode,
+           "hears that node {} (generation {}, stale: {}) knows it as generation {} (may be new: "
+           "{}); it has announced {}",
+           from, reply.own, reply.outdated, reply.known, reply.may_be_new, announced);
   if (generations.knows_all && reply.known > announced && !PLANTED_BUG(kStaleDiskRejoinsAsIs))
     return heartbeats_->StopAsOutdated(from);
   if (!reply.may_be_new && std::ranges::count(members_->groups.neighbours(), from) > 0)
@@ -89,6 +97,9 @@ void Rejoining::LearnOfOthers(NodeId from, const RejoinReply& reply) {
   const Generations& generations = *members_->generations;
   if (reply.own > generations.Of(from)) PutAside(from, reply.own);
   for (const auto& [node, generation, log_upto] : reply.others) {
+    DECISION_IF(generation > generations.Of(node), kWholeNode,
+                "hears from node {} that node {} is in generation {}; it knew {}", from, node,
+                generation, generations.Of(node));
     if (!members_->spoken_as.contains(node) || PLANTED_BUG(kFencesForgotten)) continue;
     if (generation > generations.Of(node)) PutAside(node, generation);
     if (generation == generations.Of(node)) members_->generations.LearnLogLength(node, log_upto);
@@ -132,6 +143,7 @@ void Rejoining::CheckReplies() {
 }
 
 void Rejoining::Announce(Generation generation) {
+  DECISION(kWholeNode, "announces generation {}", generation);
   attempt_->confirmed = false;
   const auto ask = [this, generation] {
     attempt_->generation = generation;
@@ -155,6 +167,8 @@ bool Rejoining::HasCurrentReply(NodeId node) const {
 }
 
 void Rejoining::Finish() {
+  DECISION(kWholeNode, "rejoins as generation {}, confirmed by nodes {}", attempt_->generation,
+           Others());
   attempt_->finished = true;
   members_->generations.Rejoin(attempt_->generation, attempt_->again);
   members_->generations.Write([this] {
@@ -174,6 +188,8 @@ void Rejoining::Finish() {
 // Bootstraps this replica as a member of a new cluster. Objects that were loaded in the meantime
 // are marked as recovering, and would stay so unless they were trusted here.
 void Rejoining::FinishAsNew() {
+  DECISION(kWholeNode, "bootstraps as a member of a new cluster with nodes {}",
+           members_->groups.neighbours());
   attempt_->finished = true;
   members_->generations.Bootstrap(attempt_->again);
   members_->generations.Write([this] {
@@ -183,6 +199,7 @@ void Rejoining::FinishAsNew() {
     heartbeats_->SendAll();
     objects_->ForEach([this](Object& object) {
       if (!object.log().recovering()) return;
+      const DecisionScope scope(object.name);
       ProtocolStep step;
       object.protocol.Trust(step);
       objects_->CarryOut(object, std::move(step));
@@ -226,6 +243,8 @@ void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
   // bootstrap would look like two, and the cluster would never serve.
   if (query.generation != Generation() && MayBootstrap() && !attempt_->is_known_as_old &&
       !PLANTED_BUG(kRejoinsDuringBootstrap)) {
+    DECISION(kWholeNode,
+             "lets node {} wait to rejoin: it does not know yet whether it is new itself", from);
     return;
   }
   auto reply = std::make_shared<const Message>(MakeReply(from, query));
@@ -247,14 +266,21 @@ RejoinReply Rejoining::MakeReply(NodeId to, const RejoinQuery& query) const {
       reply.others.push_back({node, generations.Of(node), generations.LogOf(node)});
   }
   reply.data_format = core_->seam.store->data_format();
+  DECISION(
+      kWholeNode,
+      "tells node {} that it knows it as generation {} (may be new: {}; may itself bootstrap: {})",
+      to, reply.known, reply.may_be_new, MayBootstrap());
   return reply;
 }
 
 void Rejoining::PutAside(NodeId other, Generation generation) {
   SOMETIMES(kGenerationBegun);
+  DECISION(kWholeNode, "learns that node {} has lost its votes, and is in generation {}", other,
+           generation);
   members_->generations.LearnGeneration(other, generation);
   if (PLANTED_BUG(kEarlierGenerationBelieved)) return;
   objects_->ForEach([other](Object& object) {
+    const DecisionScope scope(object.name);
     const Group& group = object.log().group();
     if (group.Contains(other)) object.protocol.Disregard(group.IndexOf(other));
   });
@@ -287,6 +313,8 @@ bool Rejoining::Disregards(NodeId from, const Message& message) const {
   if (std::holds_alternative<RejoinReply>(message.body)) return false;
   if (message.generation == members_->generations->Of(from)) return false;
   SOMETIMES(kEarlierGenerationHeard);
+  DECISION(kWholeNode, "gets a message of generation {} from node {}, which is in generation {}",
+           message.generation, from, members_->generations->Of(from));
   return !PLANTED_BUG(kEarlierGenerationBelieved);
 }
 

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -45,6 +46,9 @@ ValuePtr TombstoneSummary::MakeSkip(ProposalId id) const {
   value->window = window_.Encode();
   value->payload = model::Encode(state_);
   value->skip_to = version_.Next();
+  DECISION(kWholeNode,
+           "sums up tombstones up to entry {} in value {}, with a request floor of entry {}",
+           version_, id, window_.floor());
   return value;
 }
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -51,6 +52,8 @@ void Deadlines::Poll() {
     Update(object);
   }
   if (!active_.empty() && !PLANTED_BUG(kDeadlinesAskedOnce)) Arm();
+  DECISION_IF(!active_.empty(), kWholeNode,
+              "has checked the deadlines, and requests remain open (checks again: {})", armed_);
 }
 
 // Ends the object's requests that have timed out. A proposed request may still be chosen, so its
@@ -63,6 +66,7 @@ void Deadlines::Expire(Object& object) {
   auto first_kept = object.requests.queued.begin();
   for (; first_kept != object.requests.queued.end() && late(*first_kept); ++first_kept) {
     SOMETIMES(kTimedOutInQueue);
+    DECISION(object.name, "times out {} in the queue", (*first_kept)->request);
     queue_->Refuse(std::move(*first_kept), Outcome::kRefused, "timed out before it was proposed");
   }
   object.requests.queued.erase(object.requests.queued.begin(), first_kept);
@@ -74,6 +78,7 @@ void Deadlines::Expire(Object& object) {
     for (OpPtr& op : ops) {
       if (!late(op)) continue;
       SOMETIMES(kTimedOutReading);
+      DECISION(object.name, "times out {}, which waits for a read quorum", op->request);
       queue_->Refuse(std::move(op), Outcome::kRefused, "timed out: no quorum answered");
     }
     std::erase(ops, nullptr);
@@ -85,6 +90,8 @@ void Deadlines::Expire(Object& object) {
     if (op->done == nullptr || !late(op)) continue;
     SOMETIMES(kTimedOutProposed);
     const Outcome outcome = MUTATE(kTimeoutReportedAsRefusal, Outcome::kUnknown, Outcome::kRefused);
+    DECISION(object.name, "times out {}, which is proposed for entry {}, as {}", op->request,
+             object.requests.batch->entry, outcome);
     queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: no quorum answered"});
   }
   if (object.requests.batch->ops.front()->done == nullptr)

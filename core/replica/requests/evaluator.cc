@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/limits.h"
@@ -29,6 +30,10 @@ bool Evaluator::Decode(Object& object) {
       object.decoded.window = *std::move(window);
     }
   }
+  DECISION_IF(!object.log().IsUnwritten(), object.name,
+              "decodes entry {}, and remembers the requests of {} clients above entry {}",
+              object.log().chosen(), object.decoded.window.clients().size(),
+              object.decoded.window.floor());
   object.decoded.entry = object.log().chosen();
   objects_->Weigh(object);
   return true;
@@ -90,12 +95,19 @@ bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& rep
   }
   if (op.expire) return model::RemoveExpired(object.decoded.state, object.decoded.elements);
   for (const SeenKey& seen : op.request.unchanged) {
-    if (!IsAsSeen(object, seen)) return false;
+    const bool is_as_seen = IsAsSeen(object, seen);
+    DECISION(object.name,
+             "finds key {}, watched at entry {}, {} at entry {} (compared by version: {})",
+             seen.key, seen.version, is_as_seen ? "unchanged" : "changed", object.log().chosen(),
+             GoesByVersion(object, seen));
+    if (!is_as_seen) return false;
   }
   object.decoded.elements.SetPace(bound, nullptr);
   const bool changes =
       RunCommands(op.request, object.decoded.state, object.decoded.elements, replies, grown);
   object.decoded.changed |= changes;
+  DECISION(object.name, "evaluates {} on entry {} to {} (changes the object: {})", op.request,
+           object.log().chosen(), replies, changes);
   return changes;
 }
 
@@ -143,6 +155,8 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
       return false;  // the earlier attempt is in the current batch, and is not decided yet
     }
     SOMETIMES(kRepeatAnswered);
+    DECISION(object.name, "takes {} for a repeat of request {}, which took effect in entry {}",
+             op->request, slot->sequence, slot->entry);
     Result result{Outcome::kOk, {}, slot->entry, {}};
     absl::StatusOr<std::vector<model::Reply>> replies = model::DecodeReplies(slot->answer);
     CHECK(replies.ok());
@@ -162,9 +176,17 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
   } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.decoded.window)) {
     why = "the request's token is ahead of the cluster's time";
   } else {
+    DECISION(object.name,
+             "takes {} with token {} for new: it remembers request {} of the client, and all above "
+             "entry {}, token {}",
+             op->request, id.token, slot == nullptr ? 0 : slot->sequence,
+             object.decoded.window.floor(), object.decoded.window.token_floor());
     if (!PLANTED_BUG(kExpiresWhileQueued)) id.since = std::max(id.since, object.log().chosen());
     return false;
   }
+  DECISION(object.name, "expires {} with token {} at the floor of entry {}, token {}: {}",
+           op->request, id.token, object.decoded.window.floor(),
+           object.decoded.window.token_floor(), why);
   Result expired{Outcome::kExpired, {}, EntryId(), why};
   if (const uint64_t bound = object.decoded.window.TokenBound(); bound > 0)
     expired.token = bound + 1;

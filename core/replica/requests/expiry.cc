@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 
@@ -68,6 +69,7 @@ void Expiry::Inspect(Object& object, bool ours, uint32_t now_s) {
     if (object.log().HoldsPendingValue()) objects_->Settle(object);
   } else if (ours) {
     SOMETIMES(kExpiredUnasked);
+    DECISION(object.name, "queues the removal of keys that have expired by {} s", now_s);
     auto op = std::make_unique<Op>();
     op->expire = op->writes = true;
     op->done = [](const Result&) {};

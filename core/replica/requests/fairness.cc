@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/replica/objects/backoff.h"
 #include "core/runtime/backoff.h"
@@ -54,6 +55,8 @@ void Fairness::PassOver(Object& object) {
   const bool is_late =
       now - own->at >= core_->options.resend_after && !PLANTED_BUG(kClaimOnlyByCount);
   const bool is_due = ++own->passed_over >= kPassedOverMax || is_late;
+  DECISION(object.name, "has been passed over {} times in {} (a claim is due: {})",
+           own->passed_over, now - own->at, is_due);
   if (!is_due || now < own->claim_at || !CouldPropose(object)) return;
   if (core_->backlog.IsHalfFull()) return;
   const Duration first =
@@ -61,6 +64,8 @@ void Fairness::PassOver(Object& object) {
   own->pause = ExponentialBackoff{first, PauseMax()}.After(own->pause);
   own->claim_at = now + own->pause * 3;
   ++core_->stats.claims;
+  DECISION(object.name, "claims the next entry for {}: it has waited since entry {}", own->pause,
+           own->since);
   PaxosMessage message;
   message.object = object.name;
   message.claim = {own->since, static_cast<uint32_t>(own->pause.ns / 1000)};
@@ -85,6 +90,8 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
   std::vector<Contention::Other>& others = ContentionOf(*object).others;
   std::erase_if(others, [&](const Contention::Other& other) { return other.node == from; });
   others.push_back({from, claim.since, until});
+  DECISION(name, "grants node {}, which has waited since entry {}, a pause of {} (round trip: {})",
+           from, claim.since, pause, round_trip);
   if (PLANTED_BUG(kYieldsForEver)) return;
   core_->seam.executor->After(pause, core_->Guarded([this, name, until] {
     Object* claimed = objects_->Find(name);
@@ -92,6 +99,7 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
     const auto ended = [&](const Contention::Other& other) { return other.until <= until; };
     const bool has_yielded = Yields(*claimed);
     if (std::erase_if(claimed->requests.contention->others, ended) == 0) return;
+    DECISION(name, "ends the pause that it had granted");
     // This replica could not use its own claim while it yielded, so it may repeat it at once.
     // Otherwise a replica whose claims keep coinciding with older ones would starve.
     if (has_yielded && claimed->requests.contention->own.has_value())
@@ -105,8 +113,14 @@ bool Fairness::Yields(const Object& object) const {
   const std::optional<Contention::Own>& own = object.requests.contention->own;
   return std::ranges::any_of(
       object.requests.contention->others, [&](const Contention::Other& other) {
-        return !own.has_value() || PLANTED_BUG(kYieldsToYounger) ||
-               std::pair(other.since, other.node) < std::pair(own->since, core_->seam.self);
+        const bool yields =
+            !own.has_value() || PLANTED_BUG(kYieldsToYounger) ||
+            std::pair(other.since, other.node) < std::pair(own->since, core_->seam.self);
+        DECISION_IF(yields, object.name,
+                    "yields until {} to node {}, which has waited since entry {}; itself since {}",
+                    other.until, other.node, other.since,
+                    own.has_value() ? own->since : object.log().pending_entry());
+        return yields;
       });
 }
 

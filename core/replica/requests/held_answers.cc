@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/reply_codec.h"
@@ -30,6 +31,8 @@ void HeldAnswers::Answer(NodeId to, uint64_t round, uint64_t number, Result resu
            {Outcome::kUnknown, {}, EntryId(), "too many large replies are waiting to be fetched"}});
     SOMETIMES(kAnswerOffered);
     Held held{core_->NextRound(), result.version, model::EncodeReplies(result.replies)};
+    DECISION(kWholeNode, "holds answer {} of {} bytes for node {} to fetch", held.answer,
+             held.replies.size(), to);
     bytes_ += held.replies.size();
     held_.emplace(name, std::move(held));
   }
@@ -40,8 +43,12 @@ bool HeldAnswers::Receive(NodeId from, const ForwardQuery& query) {
   const Name name{from, query.request.forward_id};
   const auto found = held_.find(name);
   if (!query.fetch.has_value()) {
-    if (found != held_.end()) Send(name, query.round, 0, 0);
-    return found != held_.end();
+    if (found == held_.end()) return false;
+    DECISION(query.request.object,
+             "takes {} for a repeat of number {} of node {}, and offers the held answer {}",
+             query.request, query.request.forward_id, from, found->second.answer);
+    Send(name, query.round, 0, 0);
+    return true;
   }
   const auto [answer, offset] = *query.fetch;
   // The answer may have been dropped, and the request evaluated again on a later state.
@@ -56,6 +63,8 @@ bool HeldAnswers::Receive(NodeId from, const ForwardQuery& query) {
   if (offset >= found->second.replies.size()) {
     Drop(name);
   } else if (!is_on_its_way) {
+    DECISION(kWholeNode, "sends node {}, which fetches answer {}, answer {} from offset {}", from,
+             answer, found->second.answer, offset);
     Send(name, query.round, offset, core_->options.answer_piece_bytes);
   }
   return true;

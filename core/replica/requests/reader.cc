@@ -6,6 +6,7 @@
 
 #include "absl/container/btree_set.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
@@ -68,6 +69,8 @@ void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
   }
   if (!copier_->Prepare(object, /*wanted=*/true)) {
     SOMETIMES(kReadWaitedForElements);
+    DECISION(object.name, "lets {} reads wait for the elements of entry {}", ops.size(),
+             object.log().chosen());
     return queue_->PutBack(object, std::move(ops));
   }
   const int64_t stamp = object.decoded.state.stamp_ms;
@@ -109,6 +112,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // log.
       changed = changed || NamesExpiredKey(object, (*op)->request);
       if (!changed) {
+        DECISION(object.name, "continues {} as a long read on a snapshot", (*op)->request);
         long_reads_->Start(object, std::move(*op));
         // Account for the elements that the aborted evaluation has read.
         told += core_->options.CappedBytes(kToldAtOnce) / 8;
@@ -131,6 +135,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // since a write was found to have no effect. The request needs an entry, and later requests
       // have to wait for it.
       SOMETIMES(kReadBecameWrite);
+      DECISION(object.name, "turns {} into a write: it changes the object", (*op)->request);
       (*op)->writes = true;
       // A read is safe to repeat, so its request id is dropped. A write with an id always gets a
       // log entry, even if another replica deletes the expired key first. That needless entry would

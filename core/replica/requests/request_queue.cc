@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 
@@ -24,6 +25,7 @@ bool IsAnswerToAnother(const Request& request, const Result& result) {
 void RequestQueue::Add(Object& object, OpPtr op) {
   CHECK(op->done != nullptr);
   op->deadline = core_->Now() + core_->options.request_timeout;
+  DECISION(object.name, "queues {} behind {} requests", op->request, object.requests.queued.size());
   object.requests.queued.push_back(std::move(op));
   ++size_;
   core_->scheduler->OnActivity(object);
@@ -90,6 +92,8 @@ void RequestQueue::Finish(OpPtr op, Result result) {
 
 void RequestQueue::Answer(Op& op, Result result) {
   CHECK(op.done != nullptr);
+  DECISION_IF(!op.request.commands.empty(), op.request.object, "answers {}: {}", op.request,
+              result);
   CHECK(!op.proposed || result.outcome == Outcome::kUnknown);
   if (op.request.id.client != ClientId(0)) result.token = std::max(result.token, Token());
   Answer(std::exchange(op.done, nullptr), std::move(result));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/seed.h"
@@ -128,38 +129,44 @@ void Requests::Submit(Request request, ResultFn done) {
 }
 
 void Requests::Queue(Request request, ResultFn done) {
+  const auto refuse = [&](const char* why) {
+    DECISION(request.object, "refuses {}, with {} requests open: {}", request, queue.size(), why);
+    queue.RefuseLater(std::move(done), why);
+  };
   const Group* const group = members_->groups.Of(request.object);
-  if (group == nullptr) return queue.RefuseLater(std::move(done), kGivenAway);
+  if (group == nullptr) return refuse(kGivenAway);
   if (queue.size() >= core_->options.queue_total_max) {
-    return queue.RefuseLater(std::move(done), "too many requests are waiting on this shard");
+    return refuse("too many requests are waiting on this shard");
   }
   if (deadlines.Hangs(*group) && MayWrite(request))
-    return queue.RefuseLater(std::move(done), "too many writes are waiting for a quorum");
+    return refuse("too many writes are waiting for a quorum");
   if (MayGrow(request) && !PLANTED_BUG(kFullDiskIgnored)) {
     const bool here = !core_->seam.store->HasRoom();
     if (here) SOMETIMES(kRefusedForFullDisk);
-    if (here) return queue.RefuseLater(std::move(done), "the disk of this node is full");
+    if (here) return refuse("the disk of this node is full");
     if (members_->health.TooFewHaveRoom(*group)) {
       SOMETIMES(kRefusedForOthersRoom);
-      return queue.RefuseLater(std::move(done), "the disks of too many nodes are full");
+      return refuse("the disks of too many nodes are full");
     }
   }
   if (request.id.token != 0 && core_->seam.store->data_format() < kDataFormatOfTokens) {
-    return queue.RefuseLater(std::move(done),
-                             "tokens need data format 13; upgrade and connect all nodes");
+    return refuse("tokens need data format 13; upgrade and connect all nodes");
   }
   Turn turn(core_);
   Object* object = objects_->Get(request.object);
-  if (object == nullptr) return queue.RefuseLater(std::move(done), "this shard has stopped");
+  if (object == nullptr) return refuse("this shard has stopped");
   const size_t leaked = MUTATE(kRefusedKeepsItsPlace, 0, core_->stats.refused);
   const bool full = object->requests.queued.size() + leaked >= core_->options.queue_per_object_max;
   if (full || BUGGIFY(kRefuseEarly)) {
     SOMETIMES(kRefusedForOverload);
-    return queue.RefuseLater(std::move(done), "too many requests are waiting for this object");
+    return refuse("too many requests are waiting for this object");
   }
   for (model::Command& command : request.commands) {
     if (NeedsSeed(command)) AddSeed(command, core_->seam.random->Next(Draw::kClient));
   }
+  DECISION_IF(core_->seam.store->ShortOfRoom(), request.object,
+              "admits {} while it is short of disk space (may need more: {})", request,
+              MayGrow(request));
   auto op = std::make_unique<Op>();
   op->writes = MayWrite(request);
   op->request = std::move(request);
@@ -185,9 +192,12 @@ void Requests::RescheduleAll() {
 }
 
 void Requests::Advance(Object& object) {
+  const DecisionScope scope(object.name);
   if (!object.log().recovering()) {
     Serve(object);
   } else if (object.HasQueued()) {
+    DECISION(object.name, "lets {} requests wait until it has recovered its votes",
+             object.requests.queued.size());
     recover_(object);
   }
   OnActivity(object);
@@ -199,10 +209,13 @@ void Requests::Serve(Object& object) {
   if (object.protocol.reading()) reader_.Check(object);
   if (core_->failed || object.protocol.reading() || object.HasBatch()) return;
   // The object is served again when the copy of its elements ends.
-  if (object.AwaitsCopy()) return;
+  if (object.AwaitsCopy())
+    return DECISION(object.name, "lets its requests wait for a copy of the elements");
   if (object.requests.queued.empty()) return;
   if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.requests.queued, &Op::writes))
-    return;
+    return DECISION(object.name,
+                    "lets its writes wait for the disk, which has a backlog of {} bytes",
+                    core_->backlog.bytes());
   writer_.StartNext(object);
 }
 
@@ -261,6 +274,8 @@ void Requests::Refuse(Object& object, const char* why) {
   if (object.HasBatch()) {
     SOMETIMES(kStoreFailedUnderProposal);
     const Outcome outcome = MUTATE(kFailureTakenForRefusal, Outcome::kUnknown, Outcome::kRefused);
+    DECISION(object.name, "ends the requests proposed for entry {} as {}: {}",
+             object.requests.batch->entry, outcome, why);
     for (OpPtr& op : object.requests.batch->ops) refuse(op, outcome);
     object.requests.batch.reset();
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/command_table.h"
@@ -77,6 +78,7 @@ void Waiting::Start(Request request, ResultFn done) {
     const uint64_t name = context_.random->Next(Draw::kClient) | RequestId::kByReplica;
     request.id = {ClientId(name), 1, EntryId()};
   }
+  DECISION(object, "lets {} block, with a timeout of {} ms", request, wait_ms);
   waiter->request = std::move(request);
   waiter->done = std::move(done);
   if (wait_ms > 0) {
@@ -100,6 +102,8 @@ void Waiting::CheckMajorities() {
   std::set<std::string, std::less<>> cut_off;
   for (auto& [object, crowd] : crowds_) {
     crowd.checks_failed = context_.has_majority(object) ? 0 : crowd.checks_failed + 1;
+    DECISION_IF(crowd.checks_failed > 0, object,
+                "has found no quorum for its blocked requests {} times", crowd.checks_failed);
     if (crowd.checks_failed > kFailedChecksMax) cut_off.insert(object);
   }
   if (!cut_off.empty()) {
@@ -113,6 +117,8 @@ void Waiting::OnChosen(const std::string& object) {
   if (crowds_.empty() || PLANTED_BUG(kWaitersNotWoken)) return;
   const auto found = crowds_.find(object);
   if (found == crowds_.end()) return;
+  DECISION(object, "wakes {} blocked requests: the object has changed",
+           found->second.waiters.size());
   found->second.changed = true;
   if (found->second.open == 0) ServeAfter({}, object);
 }
@@ -181,6 +187,8 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     } else {
       if (!waiter->seen.has_value()) PinStart(command, LevelsFor(command, levels));
       waiter->seen = result.version;
+      DECISION(object, "keeps {} blocked: entry {} has nothing for it", waiter->request,
+               result.version);
       Levels untouched = all;
       waiter->passed_over = FindsOne(command, untouched, /*or_wrong_type=*/false);
       if (waiter->over) OnTime(object, waiter);
@@ -192,6 +200,8 @@ void Waiting::Attempt(const std::string& object, const WaiterPtr& waiter) {
   CHECK(!waiter->taking);
   ++crowds_[object].open;
   waiter->taking = true;
+  DECISION(object, "tries the blocked {} (an earlier attempt may have taken effect: {})",
+           waiter->request, waiter->unknown);
   context_.submit(waiter->request, InTurn([this, object, waiter](Result result) {
                     OnAttempt(object, waiter, std::move(result));
                     FinishOne(object);
@@ -257,6 +267,9 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
   // Also, the waiter to which an element was assigned may not have taken it.
   const bool is_certain =
       waiter->named ? PLANTED_BUG(kTimeoutNotInLog) : !waiter->passed_over && !waiter->unknown;
+  DECISION(object,
+           "times out the blocked {} (named by its client: {}, certainly without effect: {})",
+           waiter->request, waiter->named, is_certain);
   if (!is_certain) return Attempt(object, waiter);
   if (waiter->seen.has_value()) return End(object, waiter, NothingAt(*waiter->seen));
   if (was_over) return End(object, waiter, Refusal("timed out: no quorum answered"));
@@ -280,6 +293,8 @@ void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result res
   if (waiter->unknown) result = {Outcome::kUnknown, {}, EntryId(), result.reason};
   if (result.outcome == Outcome::kRefused && !PLANTED_BUG(kStreamStartForgotten))
     result.resume_with = std::make_shared<const model::Command>(waiter->request.commands[0]);
+  DECISION(object, "ends the blocked {} (an attempt is in flight: {}, can be resumed: {}): {}",
+           waiter->request, waiter->taking, result.resume_with != nullptr, result);
   context_.executor->Cancel(waiter->timer);
   context_.executor->Post(
       [done = std::exchange(waiter->done, nullptr), result = std::move(result)]() mutable {

@@ -8,6 +8,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -142,6 +143,7 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   // must be confirmed by a quorum like any read.
   if (!batch.ops.empty()) {
     SOMETIMES(kWriteWasRead);
+    DECISION(object.name, "confirms {} writes like reads: they change nothing", batch.ops.size());
     return reader_->Start(object, std::move(batch.ops));
   }
   if (object.HasQueued()) StartNext(object);
@@ -165,6 +167,8 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
   if (slot != nullptr && slot->sequence == id.sequence && !PLANTED_BUG(kRepeatInBatchActsTwice)) {
     CHECK(slot->entry == batch.entry);  // retries of older entries were answered already
     SOMETIMES(kRepeatMerged);
+    DECISION(object.name, "merges {} with its earlier attempt in entry {}", op->request,
+             batch.entry);
     absl::StatusOr<std::vector<model::Reply>> first = model::DecodeReplies(slot->answer);
     CHECK(first.ok());
     replies = *std::move(first);
@@ -179,6 +183,9 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
           batch.window);
       ++batch.remembered;
     }
+    DECISION_IF(!changed || !batch.ops.empty() || !op->request.unchanged.empty(), object.name,
+                "adds {} to entry {} (needs an entry: {}, a watched key is outdated: {})",
+                op->request, batch.entry, changed, Evaluator::IsOutdated(object, op->request));
     CHECK(!tracked || object.decoded.window.Covers(id.client, id.sequence, batch.entry));
   }
   for (const model::Reply& reply : replies) batch.made += BytesOf(reply);
@@ -197,6 +204,10 @@ void Writer::Propose(Object& object, Batch batch) {
   if (TooLarge(object, *value) || IsNameTooLong(object))
     return RefuseTooLarge(object, std::move(batch));
   object.requests.too_large = false;
+  DECISION(
+      object.name,
+      "proposes value {} for entry {}: {} requests, {} bytes of data, {} of remembered requests",
+      value, batch.entry, batch.ops.size(), ValueBytes(value), value->window.size());
   CHECK(batch.remembered == 0 || !value->window.empty());
   batch.id = value->id;
   batch.bytes = value->payload.size() + value->effects.size();
@@ -267,6 +278,9 @@ void Writer::Refuse(Object& object, Batch batch, Result refusal) {
   if (batch.ops.size() > 1) {
     queue_->PutBack(object, std::move(batch.ops));
   } else if (too_large == Op::TooLarge::kOnNewestState || PLANTED_BUG(kRefusedOnOldState)) {
+    DECISION(object.name, "refuses {} as too large on entry {} (confirmed as the newest: {})",
+             batch.ops[0]->request, object.log().chosen(),
+             too_large == Op::TooLarge::kOnNewestState);
     queue_->Finish(std::move(batch.ops[0]), std::move(refusal));
   } else {
     too_large = Op::TooLarge::kReading;
@@ -291,6 +305,8 @@ bool Writer::Settle(Object& object) {
   }
   if (!won) {
     SOMETIMES(kBatchLost);
+    DECISION(object.name, "has lost entry {} with value {}, and queues its {} requests again",
+             batch.entry, batch.id, batch.ops.size());
     if (lost.has_value()) object.decoded.state = *std::move(lost);
     queue_->PutBack(object, std::move(batch.ops));
     return false;
@@ -321,6 +337,10 @@ bool Writer::Won(Object& object, const Batch& batch) {
   const ProposalId* newest = object.decoded.window.FindProposer(core_->seam.self);
   const bool won =
       newest != nullptr && (*newest == batch.id || PLANTED_BUG(kOwnProposalNotCompared));
+  DECISION(object.name,
+           "counts its value {} as {}: entry {} is value {}, and names {} as its last chosen one",
+           batch.id, won ? "chosen" : "not chosen", object.log().chosen(),
+           object.log().chosen_value(), newest);
   if (won) SOMETIMES(kBatchFoundInWindow);
   return won;
 }

@@ -13,12 +13,19 @@ struct Renamed {
   std::string_view before, now;
 };
 constexpr Renamed kRenamed[] = {
-    {"sweep_every", "anti_entropy_every"},  {"sweep_objects", "anti_entropy_objects"},
-    {"census_rate", "inventory_rate"},      {"copy_piece_bytes", "copy_piece_size"},
-    {"copy_bytes_per_second", "copy_rate"}, {"segment_kib", "segment_size"},
-    {"group_bytes_max", "group_max"},       {"zero_chunk_bytes", "zero_chunk_size"},
-    {"founders", "initial_members"},        {"pass_on", "forward"},
+    {"sweep_every", "anti_entropy_every"},
+    {"sweep_objects", "anti_entropy_objects"},
+    {"census_rate", "inventory_rate"},
+    {"copy_piece_bytes", "copy_piece_size"},
+    {"copy_bytes_per_second", "copy_rate"},
+    {"segment_kib", "segment_size"},
+    {"group_bytes_max", "group_max"},
+    {"zero_chunk_bytes", "zero_chunk_size"},
+    {"founders", "initial_members"},
+    {"pass_on", "forward"},
     {"mend_link", "restore_link"},
+    {"answered_within", "within"},
+    {"answered_share", "share"},
 };
 
 // Returns the path of the field `name`, such as "store.segment_size", or an empty string if neither

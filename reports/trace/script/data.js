@@ -99,6 +99,8 @@ function readRun(json) {
 }
 
 const nodeName = (node) => "n" + node;
+const machineName = (run, machine) => (machine === 0 ? "" : run.texts[run.machines[machine - 1]] ?? nodeName(machine));
+const zoneOf = (run, node) => run.texts[run.zones[node - 1]] ?? "";
 const clientName = (client) => "c" + client;
 const familyOf = (run, i) => run.families[run.messages.family[i]];
 const familyName = (run, family) => run.families[family] || (run.families.length > 1 ? "other messages" : "messages");

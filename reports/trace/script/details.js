@@ -4,6 +4,7 @@
 function detailsOf(run, filter, kind, i) {
   const details = {title: "", facts: [], moments: [], everyone: null, quote: ""};
   DETAILS[kind](run, filter, i, details);
+  if (kind !== KIND.failure) details.facts.push(["Event", String(run.lists[kind].e[i])]);
   return details;
 }
 
@@ -47,10 +48,15 @@ const DETAILS = {
   },
   [KIND.note](run, filter, i, d) {
     const n = run.notes;
-    d.title = (n.isState[i] ? "State of " : "Remark of ") + nodeName(n.node[i]);
+    d.title = NOTE_TITLES[noteSort(n, i)] + (n.node[i] > 0 ? " of " + machineName(run, n.node[i]) : "");
     d.quote = run.texts[n.text[i]];
     if (n.isState[i]) d.facts.push(["From", timeText(n.t[i])], ["Until", timeText(n.until[i])]);
     else d.facts.push(["When", timeText(n.t[i])]);
+    const facts = [["Source", sourceOf(run, KIND.note, i)], ["Object", objectName(run, n.object[i])],
+      ["Timer", n.timer[i] > 0 ? `was set ${spanText(n.timer[i])} earlier` : ""], ["Zone", zoneOf(run, n.node[i])],
+      ["Node", configurationAt(run, i)]];
+    d.facts.push(...facts.filter(([, text]) => text));
+    if (n.object[i] >= 0) d.everyone = {object: n.object[i], event: n.e[i]};
   },
   [KIND.sync](run, filter, i, d) {
     const s = run.syncs;

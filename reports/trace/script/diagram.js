@@ -66,7 +66,7 @@ class Diagram {
     paintSyncs(scene);
     paintStates(scene);
     paintStateLabels(scene);
-    paintRemarks(scene);
+    paintRemarks(scene, app.selected);
     paintFaults(scene);
     paintChosen(scene);
     paintGuiltyAttempts(scene);

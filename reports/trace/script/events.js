@@ -24,6 +24,7 @@ class Events {
 
   at(position) { return {kind: this.kind[position], i: this.row[position]}; }
   timeAt(position) { return this.lists[this.kind[position]].t[this.row[position]]; }
+  eventAt(position) { return this.lists[this.kind[position]].e[this.row[position]]; }
   positionOf({kind, i}) {
     const key = (this.lists[kind].e[i] * KINDS_MAX + kind) * ROWS_MAX + i;
     return firstWhere(this.count, (k) => this.keys[k] >= key);

@@ -6,8 +6,9 @@ function shownKinds(run) {
   const kind = (id, present, name = id) => (present ? [{id, name}] : []);
   return [
     ...run.families.map((_, family) => ({id: "family-" + family, name: familyName(run, family), family})),
-    ...kind("operations", run.paxos || run.operations.count > 0), ...kind("states", run.notes.hasStates),
-    ...kind("remarks", run.notes.hasRemarks), ...kind("memory", run.paxos), ...kind("platter", run.paxos),
+    ...kind("operations", run.paxos || run.operations.count > 0),
+    ...Object.keys(NOTE_TITLES).flatMap((sort) => kind(sort, run.notes.sorts.has(sort))),
+    ...kind("memory", run.paxos), ...kind("platter", run.paxos),
     ...kind("chosen", run.paxos), ...kind("syncs", run.paxos || run.syncs.count > 0), ...kind("faults", true, "faults, nodes"),
   ];
 }
@@ -17,7 +18,7 @@ const newFilter = () => ({object: -1, entry: 0, off: new Set(), hide: false});
 function shownKindOf(run, kind, i) {
   switch (kind) {
     case KIND.message: return "family-" + run.messages.family[i];
-    case KIND.note: return run.notes.isState[i] ? "states" : "remarks";
+    case KIND.note: return noteSort(run.notes, i);
     case KIND.operation: return "operations";
     case KIND.state: return run.states.where[i] === PLATTER ? "platter" : "memory";
     case KIND.chosen: return "chosen";
@@ -78,6 +79,7 @@ class Focus {
     switch (kind) {
       case KIND.message: return list.object[i] === object && (entry === 0 || this.messageNames(i));
       case KIND.state: return list.object[i] === object && (entry === 0 || list.entry[i] === entry || this.endsHolding(i));
+      case KIND.note: return list.object[i] < 0 || list.object[i] === object;
       case KIND.chosen: return list.object[i] === object && (entry === 0 || list.entry[i] === entry);
       case KIND.operation: return list.object[i] === object && (entry === 0 || this.operationConcerns(i));
       default: return true;

@@ -37,7 +37,7 @@ const SIGNS = [
   ["it is down", (c, p, s) => box(c, p.badPale, s.down)],
   ["a sync, from asking to its end", (c, p) => { c.fillStyle = p.barEdge; c.fillRect(6, 9, 34, 4); c.fillRect(6, 7, 1, 8); c.fillRect(39, 7, 1, 8); }],
   ["the state of a node; … stands for the rest, or for what varies", (c, p) => { box(c, p.bar); c.fillStyle = p.text; c.fillRect(6, 3, 1, 12); c.font = "10px sans-serif"; c.fillText("text …", 10, 13); }, (run) => run.notes.hasStates],
-  ["a remark of a node", (c, p) => { box(c, p.bar); c.fillStyle = p.text; c.fillRect(20, 10, 4, 4); }, (run) => run.notes.hasRemarks],
+  ["a decision, file operation or remark of a node", (c, p) => { box(c, p.bar); c.fillStyle = p.text; c.fillRect(20, 10, 4, 4); }, (run) => run.notes.hasRemarks],
   ["state changes in memory", (c, p) => { c.strokeStyle = p.text; c.beginPath(); c.arc(22, 11, 3.5, 0, 7); c.stroke(); }, hasPaxos],
   ["state reaches the platter", (c, p) => { c.fillStyle = p.text; c.beginPath(); c.arc(22, 11, 3.8, 0, 7); c.fill(); }, hasPaxos],
   ["an entry becomes chosen", (c, p) => { c.fillStyle = p.good; c.beginPath(); c.moveTo(22, 5); c.lineTo(27, 11); c.lineTo(22, 17); c.lineTo(17, 11); c.fill(); }, hasPaxos],

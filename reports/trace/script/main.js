@@ -17,6 +17,18 @@ class App {
     this.table = new Table(this, by("table"), by("rows"));
     this.controls = new Controls(this, new Camera(this, by("diagram"), by("tip")));
     this.followScheme();
+    by("to-why")?.addEventListener("click", () => by("why").scrollIntoView());
+    for (const button of document.querySelectorAll("[data-event]")) {
+      button.addEventListener("click", () => this.showEvent(Number(button.dataset.event), button.parentElement.textContent));
+    }
+  }
+
+  // Selects the note of an event that `words` quotes, or else the last thing up to that event.
+  showEvent(event, words) {
+    const {notes, texts} = this.run;
+    const i = notes.e.findIndex((e, k) => e === event && words.includes(texts[notes.text[k]]));
+    this.select(i >= 0 ? {kind: KIND.note, i} : this.events.at(Math.max(0, lastPositionOf(this.events, event))));
+    window.scrollTo(0, 0);
   }
 
   // Opens with the failure, if there is one, else with all.
@@ -59,12 +71,12 @@ class App {
   showAll() { this.setView({from: 0, to: this.run.end}); }
 
   showFailure() {
-    const {failure} = this.run;
+    const {failure, story} = this.run;
     if (!failure) return;
     this.setFilter({object: failure.object, entry: failure.entry});
-    this.led ??= whatLedHere(this.run, this.events, this.focus);
+    this.led ??= whatLedHere(this.run, this.events);
     this.setView(windowOfFailure(this.run, this.events, this.led));
-    this.select({kind: KIND.failure, i: 0}, {reveal: false});
+    this.select(story.stall ? storyThing(story.stall) : {kind: KIND.failure, i: 0}, {reveal: false});
   }
 
   select(thing, {reveal = true} = {}) {
@@ -109,18 +121,22 @@ class App {
 
   showLed() {
     const {run, events, led} = this, list = document.getElementById("led-list");
-    if (led.leftOut > 0) list.append(el("li", {class: "muted"}, `(${grouped(led.leftOut)} others are left out: the list below the picture has all)`));
-    for (const position of led.positions) {
+    const {leftOut, stall} = run.story;
+    if (leftOut > 0) list.append(el("li", {class: "muted"}, `(${grouped(leftOut)} others are left out: the list below the picture has all)`));
+    for (const position of led) {
       const {kind, i} = events.at(position);
       const button = el("button", {type: "button", "data-position": position, class: rowClass(run, kind, i)},
         el("span", {class: "time"}, timeText(run.lists[kind].t[i])), el("span", {class: "who"}, whoOf(run, kind, i)),
-        el("span", {class: "what"}, ledWords(run, kind, i)));
+        el("span", {class: "what"}, ledWords(run, kind, i), el("span", {class: "source"}, sourceOf(run, kind, i))));
       button.addEventListener("click", () => this.select({kind, i}));
       list.append(el("li", {}, button));
+      if (stall && same({kind, i}, storyThing(stall))) {
+        list.append(el("li", {class: "stall"}, `Here ${run.texts[run.operations.name[stall.operation]]} stops making progress.`));
+      }
     }
     document.getElementById("led").hidden = false;
     this.markLed();
-    list.lastElementChild?.scrollIntoView({block: "nearest"});
+    (list.querySelector(".stall") ?? list.lastElementChild).scrollIntoView({block: "center"});
     window.scrollTo(0, 0);
   }
 

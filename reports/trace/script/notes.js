@@ -1,4 +1,30 @@
-// Looks up the notes of a trace, which are free text about a node: either its state from then on, or a remark.
+// Looks up the notes of a trace, which are free text about a node: its state from then on, a decision, or a remark.
+
+const TOPIC = {general: 0, file: 1, powerCut: 2, configuration: 3, client: 4};
+const NOTE_TITLES = {states: "State", decisions: "Decision", files: "File operation", remarks: "Remark"};
+
+// Returns the key of NOTE_TITLES to which a note belongs.
+function noteSort(notes, i) {
+  if (notes.isState[i]) return "states";
+  if (notes.source[i] > 0) return "decisions";
+  return notes.topic[i] === TOPIC.file || notes.topic[i] === TOPIC.powerCut ? "files" : "remarks";
+}
+
+// Returns "file:line" for a decision, and "" for anything else.
+const sourceOf = (run, kind, i) => (kind === KIND.note ? run.texts[run.notes.source[i]] : "");
+
+function noteWords(run, i) {
+  const {notes} = run, text = run.texts[notes.text[i]];
+  if (notes.isState[i]) return "state: " + (text || "none");
+  return (notes.object[i] < 0 ? "" : `[${objectName(run, notes.object[i])}] `) + text;
+}
+
+// Returns what the node of a note had last said about its configuration, or "".
+function configurationAt(run, i) {
+  const {notes} = run, node = notes.node[i];
+  while (i >= 0 && (notes.node[i] !== node || notes.topic[i] !== TOPIC.configuration)) --i;
+  return i < 0 ? "" : run.texts[notes.text[i]];
+}
 
 // Adds `statesOf[node]`, the rows of the node's states in order, and says which sorts of notes there are.
 function readNotes(list, nodes, end) {
@@ -7,6 +33,7 @@ function readNotes(list, nodes, end) {
   for (let i = 0; i < notes.count; ++i) if (notes.isState[i]) notes.statesOf[notes.node[i]].push(i);
   notes.hasStates = notes.isState.includes(1);
   notes.hasRemarks = notes.isState.includes(0);
+  notes.sorts = new Set(notes.text.map((_, i) => noteSort(notes, i)));
   return notes;
 }
 

@@ -112,7 +112,11 @@ function paintNames(scene) {
   name("faults", lanes.faults + BAND_HEIGHT / 2, palette.muted);
   if (lanes.links >= 0) name("blocked", lanes.links + BAND_HEIGHT / 2, palette.muted);
   if (lanes.chosen >= 0) name("chosen", lanes.chosen + BAND_HEIGHT / 2, palette.muted);
-  for (let node = 1; node <= lanes.nodes; ++node) name("node " + node, lanes.middle(node), palette.text, 12, true);
+  for (let node = 1; node <= lanes.nodes; ++node) {
+    const zone = zoneOf(scene.run, node);
+    name("node " + node, lanes.middle(node) - (zone ? 6 : 0), palette.text, 12, true);
+    if (zone) name("in " + zone, lanes.middle(node) + 7, palette.muted, 10);
+  }
   lanes.clients.forEach((client, k) => {
     if (lanes.clientHeight < 12 && k % 2) return;
     name("client " + client, lanes.clientTop(client) + lanes.clientHeight / 2, palette.muted, Math.min(11, lanes.clientHeight + 1));

@@ -64,13 +64,17 @@ function paintNoteStates(scene, spans) {
 }
 
 // Paints a square for each remark, and its text below the lane if few remarks are in view.
-function paintRemarks(scene) {
+function paintRemarks(scene, selected) {
   const {ctx, run, palette, lanes, scale, view} = scene, {notes} = run;
   const last = new Float64Array(lanes.nodes + 1).fill(-10), marks = [];
+  // While one object is in focus, other remarks get a mark only if they are in the story.
+  const inStory = new Set(run.story?.lines.filter(({kind}) => kind === "note").map(({i}) => i));
   ctx.fillStyle = palette.text;
   scene.focus.focused[KIND.note].forEach(view.from, view.to, (i) => {
     const node = notes.node[i], x = scale.x(notes.t[i]), y = lanes.top(node) + REMARK_ROW;
-    if (notes.isState[i] || x < last[node] + 1) return;
+    if (notes.isState[i] || node === 0 || node > lanes.nodes) return;
+    const isUnrelated = scene.filter.object >= 0 && notes.object[i] < 0 && !inStory.has(i);
+    if ((isUnrelated || x < last[node] + 1) && !same(selected, {kind: KIND.note, i})) return;
     last[node] = x;
     ctx.fillRect(x - 2, y - 2, 4, 4);
     hitBox(scene, KIND.note, i, x - 3, y - 3, x + 3, y + 3);

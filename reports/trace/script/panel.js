@@ -24,14 +24,26 @@ class Panel {
     for (const [name, text] of details.facts) {
       facts.append(el("dt", {}, name), el("dd", {}, ...text.split("\n").map((line) => el("span", {class: "line"}, line))));
     }
-    parts.push(facts);
+    const event = run.lists[thing.kind].e[thing.i], cause = causeOf(run, this.app.events, event);
+    parts.push(facts, ...this.related("Caused by", cause ? [cause] : []));
     if (run.paxos) {
       for (const moment of details.moments) parts.push(...beforeAfter(run, book, moment));
       if (details.everyone) parts.push(...everyoneTable(run, book, details.everyone));
     }
     if (run.notes.hasStates) parts.push(...stateTexts(run, thing));
-    parts.push(...this.values(parts), ...this.links(thing));
+    parts.push(...this.values(parts), ...this.related("Requests waiting at this event", waitingAt(run, event)), ...this.links(thing));
     this.place.replaceChildren(...parts);
+  }
+
+  // Returns a heading, and a button for each of the first few `things`.
+  related(title, things) {
+    const buttons = things.slice(0, 5).map((thing) => {
+      const button = el("button", {type: "button", class: "related"}, lineOf(this.app.run, thing));
+      button.addEventListener("click", () => this.app.select(thing));
+      return button;
+    });
+    const count = things.length > buttons.length ? ` (${buttons.length} of ${things.length})` : "";
+    return buttons.length === 0 ? [] : [el("h4", {}, title + count), ...buttons];
   }
 
   nothing() {
@@ -62,7 +74,7 @@ class Panel {
     const object = kind === KIND.failure ? run.failure.object : run.lists[kind].object?.[i] ?? -1;
     if (object < 0) return [];
     const entry = kind === KIND.failure ? run.failure.entry
-      : kind === KIND.operation ? run.operations.version[i] : run.lists[kind].entry[i];
+      : kind === KIND.operation ? run.operations.version[i] : run.lists[kind].entry?.[i];
     const only = (words, filter) => {
       const button = el("button", {type: "button"}, words);
       button.addEventListener("click", () => this.app.setFilter(filter));

@@ -84,8 +84,8 @@ class Table {
     const chosen = same(selected, {kind, i});
     const row = el("div", {
       role: "row", id: "row-" + place, "data-place": place, "aria-rowindex": place + 2, "aria-selected": chosen, class: rowClass(run, kind, i),
-    }, el("span", {role: "gridcell"}, timeText(run.lists[kind].t[i])), el("span", {role: "gridcell"}, whoOf(run, kind, i)),
-    el("span", {role: "gridcell"}, summary(run, kind, i)));
+    }, el("span", {role: "gridcell"}, timeText(run.lists[kind].t[i])), el("span", {role: "gridcell"}, run.lists[kind].e[i]),
+    el("span", {role: "gridcell"}, whoOf(run, kind, i)), el("span", {role: "gridcell"}, summary(run, kind, i)));
     row.style.top = place * ROW_HEIGHT + "px";
     return row;
   }
@@ -95,6 +95,7 @@ function rowClass(run, kind, i) {
   if (kind === KIND.failure || (kind === KIND.operation && run.operations.guilty[i])) return "bad strong";
   if (kind === KIND.fault) return run.faults.injects[i] ? "bad" : "";
   if (kind === KIND.message) return [DELIVERED, IN_FLIGHT].includes(run.messages.end[i]) ? "" : "bad";
+  if (kind === KIND.note) return run.notes.topic[i] === TOPIC.powerCut ? "bad" : "";
   if (kind === KIND.chosen) return "good";
   return "";
 }

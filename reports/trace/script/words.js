@@ -90,7 +90,7 @@ function whoOf(run, kind, i) {
     case KIND.link: return nodeName(run.links.from[i]) + " → " + nodeName(run.links.to[i]);
     case KIND.operation: return clientName(run.operations.client[i]);
     case KIND.node: return nodeName(run.nodeStates.node[i]);
-    case KIND.note: return nodeName(run.notes.node[i]);
+    case KIND.note: return machineName(run, run.notes.node[i]);
     case KIND.sync: return nodeName(run.syncs.node[i]);
     case KIND.state: return nodeName(run.states.node[i]);
     case KIND.fault: return faultNodes(run.faults.nodes[i]);
@@ -117,7 +117,7 @@ function summary(run, kind, i) {
     }
     case KIND.sync: return `sync, ${syncWords(run, i)}` + (run.syncs.endEvent[i] < 0 ? "" :
       ` after ${spanText(run.syncs.until[i] - run.syncs.t[i])}`);
-    case KIND.note: return run.notes.isState[i] ? "state: " + (run.texts[run.notes.text[i]] || "none") : run.texts[run.notes.text[i]];
+    case KIND.note: return noteWords(run, i) + (sourceOf(run, kind, i) && `  (${sourceOf(run, kind, i)})`);
     case KIND.state: return stateLine(run, i);
     case KIND.fault: return (run.faults.injects[i] ? "fault: " : "fault ends: ") + run.texts[run.faults.text[i]];
     case KIND.chosen: return chosenLine(run, i);

@@ -65,12 +65,14 @@ absl::Status EtcdReader::ReadLine(size_t begin, size_t end) {
   RegisterOperation operation;
   operation.process = words[3].text;
   operation.verb = *verb;
+  operation.start_offset = begin;
   if (words[4].text == "invoke") return Begin(std::move(operation), words[6]);
   const absl::StatusOr<RegisterOperation*> pending = builder_.Pending(operation.process);
   if (!pending.ok()) return Error(words[3].offset, std::string(pending.status().message()));
   if ((*pending)->verb != *verb) {
     return Error(words[5].offset, "process " + operation.process + " has begun something else");
   }
+  (*pending)->end_offset = begin;
   return End(operation.process, words[4].text, words[5].text, words[6]);
 }
 

@@ -72,6 +72,7 @@ absl::Status JepsenReader::Begin(const MapEvent& event) {
     return Error(*event.verb, event.verb->ToString() + " is not read, write or cas");
   }
   operation.verb = *verb;
+  operation.start_offset = event.whole->offset;
   if (verb == RegisterVerb::kWrite) {
     operation.argument = builder_.values().Number(argument.value->ToString());
   } else if (verb == RegisterVerb::kCas) {
@@ -109,6 +110,7 @@ absl::Status JepsenReader::Take(const MapEvent& event) {
     if (argument.key != keys_[process])
       return Error(*event.whole, "process " + process + " has begun with another key");
     (*pending)->seen = builder_.values().Number(argument.value->ToString());
+    (*pending)->end_offset = event.whole->offset;
     builder_.Answer(process);
   }
   return absl::OkStatus();

@@ -51,6 +51,7 @@ absl::Status KvReader::Begin(const MapEvent& event) {
     return Error(*event.verb, event.verb->ToString() + " is not get, put or append");
   }
   operation.verb = *verb;
+  operation.start_offset = event.whole->offset;
   const Edn* key = event.whole->Find("key");
   if (key == nullptr) return Error(*event.whole, ":key is missing");
   if (operation.verb != RegisterVerb::kRead) {
@@ -79,6 +80,7 @@ absl::Status KvReader::Take(const MapEvent& event) {
     builder_.Forget(process);
   } else {
     (*pending)->seen = Number(event.value);
+    (*pending)->end_offset = event.whole->offset;
     builder_.Answer(process);
   }
   return absl::OkStatus();

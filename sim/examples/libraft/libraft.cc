@@ -117,6 +117,7 @@ class Server {
     ConnectStorage();
     ConnectNetworkAndClock();
     EXPECT_EQ(raft_init(&raft, &io_, &fsm_, node.id().value(), ToString(node.id()).c_str()), 0);
+    raft.tracer = &tracer_;
     InLoop([&] { EXPECT_EQ(raft_start(&raft), 0); });
   }
 
@@ -231,6 +232,11 @@ class Server {
   Node& node_;
   raft_io io_ = {};
   raft_fsm fsm_ = {};
+  // Puts libraft's own trace into the story, with its source lines.
+  raft_tracer tracer_{&node_, node_.tracing(),
+                      [](raft_tracer* tracer, const char* file, int line, const char* text) {
+                        static_cast<Node*>(tracer->impl)->Log(text, file, line);
+                      }};
   Mutex loop_;
   raft_term term_ = 0;
   std::vector<Record> log_;                     // the next contents of the file "log"

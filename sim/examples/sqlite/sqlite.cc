@@ -127,7 +127,13 @@ class VfsFile : public sqlite3_file {
   }
   int ShmLock(int first, int count, int flags) {
     const unsigned slots = ((1u << count) - 1) << first;
-    if ((flags & SQLITE_SHM_UNLOCK) != 0) {
+    const bool ends = (flags & SQLITE_SHM_UNLOCK) != 0;
+    // Slots 0 and 1 lock writes and checkpoints. The words are mxFrame and nBackfill of the index.
+    const auto word = [&](int i) { return reinterpret_cast<int*>(shared_->regions[0].data())[i]; };
+    if (first < 2 && !shared_->regions.empty())
+      PAXSIM_LOG("%s the %s lock: the WAL has %d frames, and %d count as checkpointed",
+                 ends ? "frees" : "asks for", first ? "checkpoint" : "write", word(4), word(24));
+    if (ends) {
       held_slots_ &= ~slots;
       exclusive_slots_ &= ~slots;
       return SQLITE_OK;

@@ -9,6 +9,7 @@
 //   PAXSIM_SOMETIMES("log truncated");       a campaign reports whether any run has come here
 //   if (PAXSIM_BUGGIFY("tiny batch")) n = 1; true by chance in some runs, until the faults end
 //   PAXSIM_COUNT("elections", 1);            adds to a counter that reports show
+//   PAXSIM_LOG("votes for %d", id);          records a decision for the story, formatted by printf
 #ifndef PAXOSSTORE_SIM_INCLUDE_PAXSIM_CHECK_H_
 #define PAXOSSTORE_SIM_INCLUDE_PAXSIM_CHECK_H_
 
@@ -23,6 +24,8 @@ __attribute__((noreturn)) void paxsim_assertion_failed(const char* condition, co
 void paxsim_sometimes(const char* name);
 int paxsim_buggify(const char* name);
 void paxsim_count(const char* name, uint64_t amount);
+__attribute__((format(printf, 3, 4))) void paxsim_log(const char* file, int line,
+                                                      const char* format, ...);
 #ifdef __cplusplus
 }
 #endif
@@ -39,11 +42,13 @@ void paxsim_count(const char* name, uint64_t amount);
   } while (0)
 #define PAXSIM_BUGGIFY(name) paxsim_buggify("" name)
 #define PAXSIM_COUNT(name, amount) paxsim_count("" name, amount)
+#define PAXSIM_LOG(...) paxsim_log(__FILE__, __LINE__, __VA_ARGS__)
 #else
 #define PAXSIM_ASSERT(condition) assert(condition)
 #define PAXSIM_SOMETIMES(name) ((void)0)
 #define PAXSIM_BUGGIFY(name) 0
 #define PAXSIM_COUNT(name, amount) ((void)0)
+#define PAXSIM_LOG(...) ((void)0)
 #endif
 
 #endif  // PAXOSSTORE_SIM_INCLUDE_PAXSIM_CHECK_H_

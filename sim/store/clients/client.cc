@@ -5,6 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "sim/store/clients/operations.h"
 #include "sim/store/clients/plan.h"
+#include "sim/store/workload/lua_clients.h"
 
 namespace paxosstore::sim::resp {
 namespace {
@@ -79,6 +80,17 @@ void Client::BeginNext() {
   Run(operations);
 }
 
+void Client::ContinueLuaStep(const Operation* ended) {
+  const LuaClients::Wait wait =
+      shared_->context.lua->Resume(caller_.number(), ended, shared_->now());
+  if (shared_->stopped) return caller_.End();
+  if (wait.pause.has_value())
+    return caller_.After(*wait.pause, [this] { ContinueLuaStep(nullptr); });
+  if (!wait.request.has_value()) return caller_.End();
+  caller_.Begin(wait.request->number);
+  RunPlain(caller_, *wait.request, [this](const Operation& request) { ContinueLuaStep(&request); });
+}
+
 void Client::Run(const std::vector<ScriptedOperation>& operations) {
   const ScriptedOperation& first = operations[0];
   switch (first.kind) {
@@ -111,9 +123,13 @@ void Client::Run(const std::vector<ScriptedOperation>& operations) {
       return RunGarbage(caller_, first.node);
     case OperationKind::kSlowReader:
       return RunSlowReader(caller_, first.node);
+    case OperationKind::kLua:
+      if (shared_->context.lua == nullptr) return caller_.End();
+      shared_->context.lua->Begin(first, caller_.draws().At(purposes::kCommand, first.number, 0));
+      return ContinueLuaStep(nullptr);
     default:
       // The remaining kinds differ from a plain operation only at the interface of a shard.
-      return RunPlain(caller_, first, [this](Fate) { caller_.End(); });
+      return RunPlain(caller_, first, [this](const Operation&) { caller_.End(); });
   }
 }
 

@@ -33,6 +33,8 @@ class Client {
   std::vector<ScriptedOperation> TakeFromScript();
   void BeginNext();
   void Run(const std::vector<ScriptedOperation>& operations);
+  // Resumes the Lua step, and carries out what it waits for. `ended` is its last request, or null.
+  void ContinueLuaStep(const Operation* ended);
 
   SharedState* const shared_;
   Caller caller_;

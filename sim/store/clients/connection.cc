@@ -12,6 +12,7 @@
 #include "net/resp/request_writer.h"
 #include "sim/store/clients/planned_stop.h"
 #include "sim/store/clients/replies.h"
+#include "sim/store/workload/client_cuts.h"
 
 namespace paxosstore::sim::resp {
 namespace {
@@ -97,6 +98,9 @@ void Connection::Exchange(Queries queries, Manner manner, AnswersFn done) {
       Parse();
     });
   }
+  // All clients share one machine, so the network cannot cut only some of them off.
+  const ClientCuts* const cuts = shared_->context.cuts;
+  if (cuts != nullptr && cuts->IsCut(client_, node_, shared_->now())) return;
   if (state_ == State::kReady) return Write();
   connecting_ = loop().streams().Connect(
       shared_->cluster().AddressOf(node_),

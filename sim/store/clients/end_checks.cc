@@ -45,8 +45,8 @@ void ReadObjectsFrom(Caller& caller, uint32_t object) {
   read.object = object;
   read.commands = shared.commands.MakeRead(object);
   read.node = caller.DrawNode();
-  RunPlain(caller, read, [&caller, object](Fate fate) {
-    fate == Fate::kOk ? ReadObjectsFrom(caller, object + 1) : caller.End();
+  RunPlain(caller, read, [&caller, object](const Operation& ended) {
+    ended.fate == Fate::kOk ? ReadObjectsFrom(caller, object + 1) : caller.End();
   });
 }
 

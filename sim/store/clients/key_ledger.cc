@@ -37,6 +37,16 @@ bool KeyLedger::MayExist(const std::string& name, uint64_t since) const {
          });
 }
 
+std::string KeyLedger::LegalValues(const std::string& name, uint64_t since) const {
+  std::string text = MayHold(name, "", since) ? "(nil)" : "";
+  if (!writes_.contains(name)) return text;
+  for (const Write& write : writes_.at(name)) {
+    if (write.until >= since && !write.value.empty())
+      text += (text.empty() ? "\"" : " or \"") + write.value + "\"";
+  }
+  return text;
+}
+
 bool KeyLedger::WasRefused(const std::string& name, const std::string& value) const {
   const auto found = writes_.find(name);
   return found != writes_.end() && std::ranges::any_of(found->second, [&](const Write& write) {

@@ -26,6 +26,8 @@ class KeyLedger {
 
   bool MayHold(const std::string& name, const std::string& value, uint64_t since) const;
   bool MayExist(const std::string& name, uint64_t since) const;
+  // Lists the values that MayHold allows, for the message of a failure.
+  std::string LegalValues(const std::string& name, uint64_t since) const;
   // Returns true if a write of `value` to `name` was answered with "not done".
   bool WasRefused(const std::string& name, const std::string& value) const;
   // Describes what is wrong with `found`, the names that a whole scan has returned, or returns

@@ -10,6 +10,7 @@
 #include "sim/store/clients/operations.h"
 #include "sim/store/clients/replies.h"
 #include "sim/store/clients/retries.h"
+#include "sim/store/workload/expected_answer.h"
 
 namespace paxosstore::sim::resp {
 namespace {
@@ -96,6 +97,10 @@ class Record {
     if (observer_ != nullptr) observer_->OnEnd(caller_.number(), handle_);
   }
 
+  void Expect(const std::vector<std::string>& outcomes) const {
+    CheckExpectedAnswer(outcomes, history(), handle_, shared_.context.judge);
+  }
+
  private:
   History& history() const { return *shared_.context.history; }
 
@@ -154,7 +159,8 @@ void Execute(Caller& caller, Connection& connection, const ScriptedOperation& op
 
 }  // namespace
 
-void RunPlain(Caller& caller, const ScriptedOperation& operation, std::function<void(Fate)> then) {
+void RunPlain(Caller& caller, const ScriptedOperation& operation,
+              std::function<void(const Operation&)> then) {
   const WorkloadSpec& spec = caller.shared().spec();
   const Commands& commands = operation.commands;
   const auto record = std::make_shared<Record>(caller, operation.object, commands, false);
@@ -186,16 +192,17 @@ void RunPlain(Caller& caller, const ScriptedOperation& operation, std::function<
     if (spec.once && answers[0].reply.integer > 0) caller.memory().token = answers[0].reply.integer;
     record->OnAnswer(answers.back(), connection);
   };
-  call.done = [record, then = std::move(then)](const Answer& answer) {
+  call.done = [record, expect = operation.expect, then = std::move(then)](const Answer& answer) {
     record->End(answer);
-    then(answer.fate);
+    record->Expect(expect);
+    then(record->operation());
   };
   CallWithRetries(caller, std::move(call));
 }
 
 void RunTransaction(Caller& caller, const ScriptedOperation& operation) {
   if (operation.commands.size() < 2 || operation.commands[0].MayWrite()) {
-    return RunPlain(caller, operation, [&caller](Fate) { caller.End(); });
+    return RunPlain(caller, operation, [&caller](const Operation&) { caller.End(); });
   }
   const Commands read = {operation.commands[0]};
   Queries queries = {{{"WATCH", std::string(read[0].Key(0))}, "+OK"}};

@@ -12,8 +12,9 @@
 namespace paxosstore::sim::resp {
 
 // These three record their commands in the history (object_operations.cc). RunPlain calls `then`
-// with the outcome in place of Caller::End.
-void RunPlain(Caller& caller, const ScriptedOperation& operation, std::function<void(Fate)> then);
+// with the ended operation in place of Caller::End.
+void RunPlain(Caller& caller, const ScriptedOperation& operation,
+              std::function<void(const Operation&)> then);
 void RunTransaction(Caller& caller, const ScriptedOperation& operation);
 void RunPipeline(Caller& caller, const std::vector<ScriptedOperation>& operations);
 

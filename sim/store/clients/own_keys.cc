@@ -63,7 +63,8 @@ void CheckValue(SharedState& shared, const std::string& name, const model::Reply
   shared.Report(was_refused ? kNotDoneIsTrueName : kWritesAreReadName,
                 absl::StrCat("a read of ", name, " returned ", ToString(reply),
                              was_refused ? ", as if a write that was not done had taken effect"
-                                         : ", which is not the last acknowledged value"));
+                                         : ", which is not the last acknowledged value",
+                             "\n  expected: ", shared.keys.LegalValues(name, since)));
 }
 
 void RunCount(Caller& caller, NodeId node) {

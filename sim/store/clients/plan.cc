@@ -5,6 +5,7 @@
 
 #include "core/base/object_of_key.h"
 #include "core/base/slots.h"
+#include "sim/store/workload/lua_clients.h"
 
 namespace paxosstore::sim::resp {
 namespace {
@@ -69,10 +70,14 @@ NodeId FirstNodeOf(Caller& caller, const ScriptedOperation& operation, uint64_t 
 
 std::vector<ScriptedOperation> DrawOperations(Caller& caller, uint64_t number) {
   const SharedState& shared = caller.shared();
+  std::vector<ScriptedOperation> plan(1);
+  if (shared.context.lua != nullptr && shared.context.lua->Drives(caller.number())) {
+    plan[0].kind = OperationKind::kLua;
+    return plan;
+  }
   RandomStream random = caller.draws().At(purposes::kCommand, number, 0);
   const OperationKind kind =
       shared.answers_expected ? OperationKind::kPlain : DrawKind(shared.spec(), random);
-  std::vector<ScriptedOperation> plan(1);
   if (HasCommands(kind))
     plan[0] = DrawOnObject(caller, shared.commands.DrawObject(random), number, random);
   if (kind == OperationKind::kExec) {

@@ -8,7 +8,7 @@ namespace paxosstore::sim {
 
 namespace purposes {
 // The details of an operation that ScriptedOperation does not hold, such as the size of a scan.
-inline constexpr Purpose kOperationDetails("operation details");
+inline constexpr Purpose kOperationDetails = Purpose("operation details").DefiningOperations();
 // The protocol version of a connection, the way in which requests are sent, and all misbehaviour.
 // Without these choices a client speaks RESP3 and behaves well, so a shrinker can remove them.
 inline constexpr Purpose kClientManner("client manner");

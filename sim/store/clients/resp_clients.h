@@ -38,6 +38,8 @@ class RespClients {
     ClientObserver* observer = nullptr;
     // If set, this callback receives one line for each request, reply and closed connection.
     std::function<void(const std::string&)> trace = nullptr;
+    LuaClients* lua = nullptr;         // If this is null, no client runs WorkloadSpec::lua.
+    const ClientCuts* cuts = nullptr;  // may be null
   };
 
   explicit RespClients(Context context);

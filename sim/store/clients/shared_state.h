@@ -28,7 +28,7 @@ struct SharedState {
   };
 
   explicit SharedState(RespClients::Context from)
-      : context(std::move(from)), commands(context.spec), loads(context.spec->objects) {}
+      : context(std::move(from)), commands(context.spec), loads(context.history->objects()) {}
 
   const ClusterFacts& cluster() const { return *context.cluster; }
   const WorkloadSpec& spec() const { return *context.spec; }

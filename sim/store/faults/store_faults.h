@@ -23,6 +23,9 @@ inline constexpr FaultKind kReturnOldMachine("return old machine", FaultKind::kU
 // (sim/store/guest).
 inline constexpr FaultKind kExchangeBuild("exchange build");
 
+// The clients 1 to `amount` cannot reach the node. Zero ends the fault.
+inline constexpr FaultKind kCutClients("cut clients", FaultKind::kEndsItself);
+
 // --- Membership changes. A simulated operator repeats the request until the change is done, or
 // gives up after Fault::lasts (sim/store/world/operator.h). ---
 
@@ -46,7 +49,7 @@ inline constexpr FaultKind kMistake("make mistake", FaultKind::kEndsItself);
 
 }  // namespace faults
 
-// All kinds of faults that the store's scenarios can contain.
+// All kinds of faults that hit the cluster. A scenario can also contain kCutClients.
 inline constexpr FaultKind kStoreFaultKinds[] = {
     faults::kCrash,
     faults::kCrashAfterSend,

@@ -1,5 +1,6 @@
 #include "sim/store/history/history_evidence.h"
 
+#include "sim/check/search.h"
 #include "sim/check/wrong_part.h"
 #include "sim/store/history/state_table.h"
 
@@ -23,6 +24,12 @@ Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget)
     evidence.guilty.push_back(
         {"c" + ToString(operation.client), WhatHappened(operation), piece.span});
   }
+  const SearchResult result = SearchLinearization(table, budget);
+  if (result.verdict != Verdict::kViolation) return evidence;
+  const Operation& culprit = operations[result.culprit];
+  evidence.culprit = {"c" + ToString(culprit.client), WhatHappened(culprit),
+                      table.SpanOf(result.culprit)};
+  evidence.legal = ToString(table.LegalAnswersOf(result.culprit));
   return evidence;
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/base/planted_bug.h"
 #include "sim/check/search.h"
+#include "sim/kernel/judge.h"
 #include "sim/store/history/few_unanswered.h"
 #include "sim/store/history/narrowed_history.h"
 #include "sim/store/history/sequential.h"
@@ -35,10 +36,14 @@ bool ProvenByNarrowing(const std::vector<Operation>& operations, uint64_t budget
 std::string Explain(const std::vector<Operation>& operations, const SearchResult& result) {
   constexpr size_t kShown = 8;
   const Operation& culprit = operations[result.culprit];
-  std::string text = result.verdict == Verdict::kUndecided
-                         ? std::string(ToString(result.shortage)) + ", at "
-                         : "no order explains the answers up to ";
-  text += ToString(culprit) + "; near it:";
+  std::string text =
+      result.verdict == Verdict::kUndecided
+          ? std::string(ToString(result.shortage)) + "\n  the search stopped at " +
+                ToString(culprit)
+          : "no order explains the answers" +
+                ExpectedAndSeen(ToString(StateTable(operations).LegalAnswersOf(result.culprit)),
+                                ToString(culprit));
+  text += "\n  near it:";
   std::vector<const Operation*> near;
   for (const Operation& operation : operations) {
     if (&operation != &culprit && operation.start < culprit.end &&

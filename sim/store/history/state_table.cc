@@ -121,4 +121,22 @@ StateTable::StateId StateTable::After(StateId from, uint32_t operation) {
   return result;
 }
 
+LegalAnswers StateTable::LegalAnswersOf(uint32_t culprit) {
+  // Where the model has a choice, it tells only one of the right replies.
+  bool has_choice = MayBranch(operations_[culprit]);
+  LegalAnswers legal = FindLegalAnswers(*this, culprit, [&](StateId from) -> SpecifiedStep {
+    reference::Possibilities state = *states_[from];
+    has_choice |= state.states.size() > 1;
+    state.states.resize(1);
+    reference::Step step = StepOf(operations_[culprit]);
+    const std::string answer = RepliesInWords(RightReplies(step, state));
+    step.replies = nullptr;
+    if (Apply(step, &state) != reference::Fit::kFits) return {answer};
+    has_choice |= state.states.size() > 1;
+    return {answer, Intern(std::move(state))};
+  });
+  legal.complete &= !has_choice;
+  return legal;
+}
+
 }  // namespace paxosstore::sim

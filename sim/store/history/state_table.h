@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "sim/check/legal_answers.h"
 #include "sim/check/steps.h"
 #include "sim/store/history/history.h"
 #include "sim/store/reference/reference.h"
@@ -29,6 +30,8 @@ class StateTable : public Steps {
   bool IsFull() const override;
 
   const reference::Possibilities& StateOf(StateId state) const { return *states_[state]; }
+  // Returns the replies that would have been legal for the operation `culprit`.
+  LegalAnswers LegalAnswersOf(uint32_t culprit);
 
  private:
   StateId Intern(reference::Possibilities state);

@@ -14,6 +14,7 @@
 #include <variant>
 
 #include "sim/store/monitors/monitors.h"
+#include "sim/store/oracles/requests_end.h"
 #include "sim/store/world/fault_free.h"
 
 namespace paxosstore::sim {
@@ -54,7 +55,8 @@ class ForwardingMonitor final : public Monitor {
       CheckNotStopping(hop, message);
       if (MayWrite(query->request)) CheckPreferred(hop, query->request);
       if (may_repeat && BytesOf(query->request) <= kSmallRequestBytes)
-        node.unanswered[key] = {hop.to, world_.now(), MayWrite(query->request)};
+        node.unanswered[key] = {hop.to, world_.now(), MayWrite(query->request), query->request.id,
+                                query->request.object};
       return;
     }
     CheckHolder(hop, message, *query);
@@ -79,6 +81,8 @@ class ForwardingMonitor final : public Monitor {
     NodeId to;
     Instant at;
     bool writes = false;
+    RequestId id;
+    std::string object;
   };
   // The period in which a node has sent no write to the preferred replica first.
   struct Avoidance {
@@ -101,11 +105,12 @@ class ForwardingMonitor final : public Monitor {
     const uint64_t session = query.ticket->session;
     if (session == 0 || session == nodes_[hop.to].sessions[hop.shard]) return;
     owes_ticket_ = true;
-    world_.AfterEvent([this, node = hop.to] {
+    world_.AfterEvent([this, node = hop.to, id = query.request.id, object = query.request.object] {
       if (!owes_ticket_) return;
-      world_.judge().Fail(
-          kForwardingName,
-          "n" + ToString(node) + " handles a write that was sent to an earlier process");
+      world_.judge().Fail(kForwardingName,
+                          "n" + ToString(node) +
+                              " handles a write that was sent to an earlier process: " +
+                              RequestInWords(id, object));
     });
   }
 
@@ -167,7 +172,8 @@ class ForwardingMonitor final : public Monitor {
       if (node_fault == NodeFault::kNone || node_fault == NodeFault::kBadLinks) {
         world_.judge().Fail(kForwardingName, "n" + ToString(id) + " has waited for n" +
                                                  ToString(attempt.to) + " for " + ToString(waited) +
-                                                 ", and has asked no other replica");
+                                                 ", and has asked no other replica: " +
+                                                 RequestInWords(attempt.id, attempt.object));
       }
       return true;
     });

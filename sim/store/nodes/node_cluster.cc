@@ -109,7 +109,7 @@ void NodeCluster::Terminate(NodeId machine) {
   Computer& target = computer(machine);
   if (!target.busy()) return;
   stations_[machine.value() - 1].terminated = target.starts();
-  if (tracing()) Trace(target.name() + " gets SIGTERM");
+  Remark(target.id(), "gets SIGTERM");
   target.Send(Signal::kTerminate);
   const Duration drain_max = options_.server.drain_max;
   const Duration limit = (drain_max.ns > 0 ? drain_max : kDrainMaxByDefault) + kExitWithin;
@@ -139,8 +139,7 @@ void NodeCluster::OnLog(NodeId machine, std::string_view line) {
   if (line.empty()) return;
   line = WithoutTimeStamp(line);
   stations_[machine.value() - 1].log.emplace_back(line);
-  if (tracing()) Trace(computer(machine).name() + " logs: " + std::string(line));
-  if (on_log_) on_log_(machine, line);
+  if (observed()) Remark(machine, "logs: " + std::string(line));
   if (line.find(" ready: ") != line.npos) computer(machine).MarkServing();
 }
 

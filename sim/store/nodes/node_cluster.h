@@ -70,10 +70,6 @@ class NodeCluster final : public Simulation {
   // least three settled members and has acknowledged an operation. The caller then destroys or
   // rolls back that data, and no fault of the run destroys any other.
   bool ClaimDataLoss();
-  // Sets a callback for each line that a node logs, without its time stamp. Null removes it.
-  void set_on_log(std::function<void(NodeId machine, std::string_view line)> on_log) {
-    on_log_ = std::move(on_log);
-  }
 
   void SetDrift(NodeId node, PartsPerMillion drift) override;
   void JumpWall(NodeId node, Duration by) override;
@@ -98,7 +94,6 @@ class NodeCluster final : public Simulation {
   History history_;
   ClusterStatus status_{this, &options_.server};
   bool has_lost_data_ = false;
-  std::function<void(NodeId, std::string_view)> on_log_;
   std::deque<Station> stations_;  // indexed by machine id - 1
 };
 

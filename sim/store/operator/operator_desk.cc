@@ -121,7 +121,7 @@ RandomStream OperatorDesk::Draw(const char* purpose) { return computer_->Draw(pu
 System& OperatorDesk::system() { return computer_->system(); }
 
 void OperatorDesk::Trace(const std::string& text) {
-  if (cluster_->tracing()) cluster_->Trace("the operator " + text);
+  cluster_->Remark(NodeId(), "the operator " + text);
 }
 
 std::string Describe(const ProcessEnd& end) {

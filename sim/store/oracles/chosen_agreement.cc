@@ -99,7 +99,9 @@ void ChosenAgreement::OnClaim(const ObjectTrack& object, EntryId entry, EntryTra
     track.digest = stamp.digest;
   } else if (track.digest != stamp.digest) {
     judge_->Fail(kName, Place(object, entry) + "node " + ToString(node) + " " + std::string(how) +
-                            " value " + ToString(stamp.id) + " with different contents");
+                            " value " + ToString(stamp.id) + " with different contents" +
+                            ExpectedAndSeen("digest " + std::to_string(track.digest),
+                                            "digest " + std::to_string(stamp.digest)));
   }
 }
 

@@ -36,7 +36,7 @@ std::optional<std::string> FindDivergence(const std::string& object,
     const ReplicaState& first = replicas.front();
     const LogState& log = replica.log;
     if (log.chosen != first.log.chosen || !SameContent(log.chosen_value, first.log.chosen_value)) {
-      return object + ": " + Show(first) + "; " + Show(replica);
+      return object + ": the logs differ: " + Show(first) + "; " + Show(replica);
     }
     if (log.pending.value != nullptr) return object + " is still pending: " + Show(replica);
     if (log.recovering) return object + " is still recovering: " + Show(replica);

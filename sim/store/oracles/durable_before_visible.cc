@@ -19,8 +19,11 @@ void DurableBeforeVisible::OnSentState(const ObjectTrack& object, EntryId entry,
   if (state.accepted.IsNone()) return;
   const AcceptTrack* accept = track.Find(state.accepted);
   if (accept == nullptr || (accept->durable_nodes >> IndexOf(node) & 1) == 0) {
-    Fail(object, entry, node,
-         "reveals an accept at " + ToString(state.accepted) + " that its platter does not hold");
+    Fail(
+        object, entry, node,
+        "reveals an accept at " + ToString(state.accepted) + " that its platter does not hold" +
+            ExpectedAndSeen("a durable accept at " + ToString(state.accepted),
+                            "the newest durable accept is " + ToString(track.DurableAccept(node))));
   } else if (state.value != nullptr && state.value->id != accept->id) {
     Fail(object, entry, node,
          "reveals value " + ToString(state.value->id) + " at " + ToString(state.accepted) +

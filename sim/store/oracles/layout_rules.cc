@@ -22,9 +22,9 @@ void LayoutRules::CheckLegal(ShardId shard, const Configuration& now) {
   removed.insert(now.former.begin(), now.former.end());
   for (const SlotGroup& group : now.AllGroups()) {
     if (group.nodes.size() < 3 || group.nodes.size() > 5)
-      judge_->Fail(kName, "a group does not have three to five nodes in " + ToString(now));
+      judge_->Fail(kName, "a group does not have three to five nodes: " + ToString(now));
     if (std::ranges::any_of(group.nodes, [&](NodeId node) { return removed.contains(node); }))
-      judge_->Fail(kName, "a removed node holds slots in " + ToString(now));
+      judge_->Fail(kName, "a removed node holds slots: " + ToString(now));
   }
 }
 
@@ -34,7 +34,7 @@ void LayoutRules::CheckZones(const Configuration& now) {
     std::set<std::string> zones;
     for (const NodeId node : group.nodes) zones.insert(zones_.at(node));
     if (zones.size() < 3)
-      judge_->Fail(kName, "a group lies in fewer than three zones in " + ToString(now));
+      judge_->Fail(kName, "a group lies in fewer than three zones: " + ToString(now));
   }
 }
 
@@ -47,7 +47,7 @@ void LayoutRules::CheckJointQuorums(const Configuration& now) {
       if (std::ranges::count_if(group.nodes, in_its_zone) > 1) sharing.push_back(node);
     }
     if (sharing.size() == 2 && group.handover != sharing)
-      judge_->Fail(kName, "a group has no quorum without one of its zones in " + ToString(now));
+      judge_->Fail(kName, "a group has no quorum without one of its zones: " + ToString(now));
   }
 }
 

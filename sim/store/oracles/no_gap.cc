@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/paxos/group.h"
+#include "sim/store/oracles/requests_end.h"
 #include "sim/store/oracles/waits.h"
 
 namespace paxosstore::sim {
@@ -151,7 +152,9 @@ Answers::Asked Answers::Begin(const Request& request, Instant now) {
                                   no_gap_->KnowsOfFullDisks(node_, holders, now),
                     .slot = slot,
                     .stream = group.slots.first,
-                    .ticket = waits.Begin(request.object, node_, now)};
+                    .ticket = waits.Begin(request.object, node_, now),
+                    .id = request.id,
+                    .object = request.object};
   connections_[asked.ticket] = request.connection;
   // A group that results from a change of members has to serve if the cluster has served before.
   // Its earlier members may still have been bootstrapping, so their silence does not count.
@@ -183,7 +186,9 @@ void Answers::End(const Asked& asked, const Result& result, Instant now) {
       no_gap_->judge_->Fail(
           NoGap::kName,
           "node " + ToString(node_) +
-              " has not refused more data at once, although the disks of a majority are full");
+              " has not refused more data at once, although the disks of a majority are full"
+              "\n  the request is " +
+              RequestInWords(asked.id, asked.object));
     }
     if (SettledFrom(no_gap_->OwesFrom(node_, shard_, asked.slot), no_gap_->bounds_) <= asked.at) {
       CheckIdle(asked, wait, done);
@@ -232,7 +237,9 @@ void Answers::Check(const Stream& stream, Instant now) {
   no_gap_->judge_->Fail(NoGap::kName, "node " + ToString(node_) + " has answered no client for " +
                                           ToString(now - since) +
                                           ", although it is healthy, and so is a majority of the "
-                                          "replicas of the requested objects");
+                                          "replicas of the requested objects"
+                                          "\n  expected: an answer within " +
+                                          ToString(bounds.silence));
 }
 
 void Answers::CheckWait(const Asked& asked, Instant now) {
@@ -242,9 +249,10 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
   const ShardOptions& settings = bounds.timing.settings;
   const size_t per_entry = std::clamp(settings.request_window / 2, 1u, settings.batch_commands_max);
   const auto entries_ahead = static_cast<int64_t>((no_gap_->waits_->open() - 1) / per_entry);
-  if (since >= now || now - since <= bounds.request + bounds.silence / 4 * entries_ahead) return;
+  const Duration bound = bounds.request + bounds.silence / 4 * entries_ahead;
+  if (since >= now || now - since <= bound) return;
   if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.request, now)) return;
-  Fail(asked, "has waited for " + ToString(now - since));
+  Fail(asked, "has waited for " + ToString(now - since) + " (" + ToString(bound) + " are allowed)");
 }
 
 bool Answers::IsUndisturbed(const Asked& asked) const {
@@ -305,7 +313,9 @@ void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Re
 void Answers::Fail(const Asked& asked, const std::string& what) {
   no_gap_->judge_->Fail(NoGap::kName, std::string(asked.writes ? "a write" : "a read") +
                                           " at node " + ToString(node_) + " " + what +
-                                          ", although the node is healthy, and so is a majority");
+                                          ", although the node is healthy, and so is a majority"
+                                          "\n  the request is " +
+                                          RequestInWords(asked.id, asked.object));
 }
 
 // A read takes one round trip. A write takes two, and three consecutive syncs: for the proposer's
@@ -324,7 +334,9 @@ void Answers::CheckPace(const Asked& asked, Duration took) {
   no_gap_->judge_->Fail(NoGap::kName, std::string("most ") + (writes ? "writes" : "reads") +
                                           " at node " + ToString(node_) + " take longer than " +
                                           ToString(bound) + ", the last one " + ToString(took) +
-                                          ", although the node is healthy, and so is a majority");
+                                          ", although the node is healthy, and so is a majority"
+                                          "\n  the request is " +
+                                          RequestInWords(asked.id, asked.object));
 }
 
 }  // namespace paxosstore::sim

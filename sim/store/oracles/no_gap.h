@@ -125,6 +125,8 @@ class Answers {
     uint32_t stream = 0;
     // The number that identifies the request in Waits.
     uint64_t ticket = 0;
+    RequestId id;
+    std::string object;
   };
 
   // Creates the checker for `shard` on `node`. `no_gap` must outlive it.

@@ -32,7 +32,8 @@ std::optional<std::string> FindOvertaking(const Operation& earlier, const Operat
   if (later.version >= earlier.version && !(within_entry && HasShrunk(earlier, later))) {
     return std::nullopt;
   }
-  return ToString(later) + " has overtaken " + ToString(earlier);
+  return "a request has overtaken an earlier one of its connection: " + ToString(later) +
+         " took effect before " + ToString(earlier);
 }
 
 }  // namespace paxosstore::sim

@@ -16,22 +16,30 @@ void PromisesMonotone::OnMemory(ObjectTrack& object, EntryId entry, NodeId node,
                                 const AcceptorState& state) {
   NodeTrack& track = object.nodes[IndexOf(node)];
   if (entry.value() <= track.known_chosen) {
-    Fail(object, entry, node, "state changed although the entry is known to be chosen");
+    Fail(object, entry, node,
+         "state changed although the entry is known to be chosen" +
+             ExpectedAndSeen("no vote up to entry " + std::to_string(track.known_chosen),
+                             ToString(state)));
   }
   if (entry.value() < track.memory_entry) {
-    Fail(object, entry, node, "state changed after entry " + std::to_string(track.memory_entry));
+    Fail(object, entry, node,
+         "state changed after entry " + std::to_string(track.memory_entry) +
+             ExpectedAndSeen("no vote in an earlier entry", ToString(state)));
   }
   if (entry.value() == track.memory_entry &&
       (state.promised < track.memory_promised || state.accepted < track.memory_accepted)) {
     Fail(object, entry, node,
-         "memory went back from m=" + ToString(track.memory_promised) +
-             " n=" + ToString(track.memory_accepted) + " to " + ToString(state));
+         "memory went back" + ExpectedAndSeen("at least m=" + ToString(track.memory_promised) +
+                                                  " n=" + ToString(track.memory_accepted),
+                                              ToString(state)));
   }
   const Ballot before = entry.value() == track.memory_entry ? track.memory_accepted : Ballot{};
   // A vote for a skip value may be inherited from the default object, with a later promise.
   const bool inherited = state.value != nullptr && state.value->skips();
   if (state.accepted != before && state.accepted != state.promised && !inherited) {
-    Fail(object, entry, node, "accepted below the promise: " + ToString(state));
+    Fail(object, entry, node,
+         "accepted below the promise" +
+             ExpectedAndSeen("an accept at ballot " + ToString(state.promised), ToString(state)));
   }
   track.memory_entry = entry.value();
   track.memory_promised = state.promised;
@@ -90,7 +98,11 @@ void PromisesMonotone::OnRecovered(ObjectTrack& object, NodeId node, EntryId cho
   track.memory_accepted = pending.accepted;
   for (uint64_t e = chosen.value() + 2; e <= object.entries.size(); ++e) {
     if (!object.entries[e - 1].durable_promise[IndexOf(node)].IsNone()) {
-      Fail(object, EntryId(e), node, "the platter's promise was not recovered");
+      Fail(object, EntryId(e), node,
+           "the platter's promise was not recovered" +
+               ExpectedAndSeen(
+                   "promise " + ToString(object.entries[e - 1].durable_promise[IndexOf(node)]),
+                   "a log that ends at entry " + ToString(chosen.Next())));
     }
   }
 }

@@ -19,6 +19,9 @@ namespace paxosstore::sim {
 // which shows that the transfer makes progress.
 bool AsksForNextPiece(const Message& message);
 
+// Names a request in the message of a failure, as in "c3#17 for k2". Both parts may be unknown.
+std::string RequestInWords(const RequestId& id, const std::string& object);
+
 // Checks that one shard answers each request exactly once and in time. It is destroyed with the
 // shard's process, because requests that a crash ends need no answer.
 class RequestsEnd {
@@ -30,7 +33,7 @@ class RequestsEnd {
       : judge_(judge), node_(node), bound_(bound) {}
 
   // Records that a request for `object` was submitted. Returns a ticket to pass to End.
-  uint64_t Begin(Instant now, std::string object = {});
+  uint64_t Begin(Instant now, std::string object = {}, RequestId id = {});
   // Records that the request with this ticket was answered. A second answer is a failure.
   void End(uint64_t ticket);
   // Extends the deadline of all open requests by `length`, for which the shard was paused.
@@ -50,6 +53,7 @@ class RequestsEnd {
     // since then extend the deadline of the request.
     Duration allowance;
     std::string object = {};
+    RequestId id = {};
     bool ended = false;
   };
 

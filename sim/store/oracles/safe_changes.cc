@@ -39,7 +39,8 @@ NodeMask SafeChanges::TakenOverSince(ConfigurationId configuration) {
 
 void SafeChanges::OnProposed(NodeId node, const Configuration& next) {
   const auto fail = [&](const char* why) {
-    book_->Fail(kName, node, "proposes " + ToString(next) + ", but " + why);
+    book_->Fail(kName, node,
+                std::string("proposes a configuration, but ") + why + ": " + ToString(next));
   };
   const ConfigurationId now = book_->Of(node).counts_by;
   if (next.id != now.Next()) return fail("that does not follow its own configuration");

@@ -33,7 +33,8 @@ void SizeLimit::OnChosen(std::string_view object, EntryId entry, const Value& va
   const auto before = entries.find(entry.Previous());
   if (before == entries.end() ? entry == EntryId(1) : before->second <= bytes_max_) {
     judge_->Fail(kName, std::string(object) + " has grown to " + std::to_string(bytes) +
-                            " bytes at entry " + ToString(entry));
+                            " bytes at entry " + ToString(entry) + ", and the limit is " +
+                            std::to_string(bytes_max_));
   }
 }
 
@@ -51,7 +52,9 @@ ResultFn SizeLimit::Checked(const Request& request, ResultFn done) {
       if (largest + added + kEntryOverheadMax <= bytes_max_) {
         judge_->Fail(kName, "a write of " + std::to_string(added) + " bytes to " + object +
                                 " is refused as too large, but the object has had at most " +
-                                std::to_string(largest) + " bytes since it arrived");
+                                std::to_string(largest) +
+                                " bytes since it arrived, and the limit is " +
+                                std::to_string(bytes_max_));
       }
     }
     std::move(done)(std::move(result));

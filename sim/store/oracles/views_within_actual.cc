@@ -52,7 +52,8 @@ void ViewsWithinActual::OnSentView(const ObjectTrack& object, EntryId entry, Ent
   judge_->Fail(kName, object.name + " entry " + ToString(entry) + ": node " + ToString(node) +
                           " believes m=" + ToString(view.promised) +
                           " n=" + ToString(view.accepted) + " of node " + ToString(of) +
-                          ", whose platter holds m=" + ToString(promise));
+                          ", whose platter holds m=" + ToString(promise) +
+                          " n=" + ToString(track.DurableAccept(of)));
 }
 
 }  // namespace paxosstore::sim

@@ -1,12 +1,13 @@
 // A scope guard that lets a probe run store code without affecting the simulated run. While it
 // exists, buggify (core/base/buggify.h) is disabled, and the rare branches that the code reaches do
-// not count for coverage.
+// not count for coverage. Its decisions are not recorded.
 #ifndef PAXOSSTORE_SIM_STORE_PROBE_ASIDE_H_
 #define PAXOSSTORE_SIM_STORE_PROBE_ASIDE_H_
 
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/decision.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore::sim {
@@ -26,6 +27,7 @@ class Aside {
  private:
   BuggifySource* const source_;
   SometimesSink* const sink_;
+  const ScopedDecisionSink muted_{nullptr};
 };
 
 }  // namespace paxosstore::sim

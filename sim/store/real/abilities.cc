@@ -52,6 +52,7 @@ Needs NeedsOf(FaultKind kind) {
     case sim::faults::kMisdirectedWrite:
     case sim::faults::kLostTail:
     case sim::faults::kLyingSync:
+    case sim::faults::kCutClients:
     case sim::faults::kStopProcess:
     case sim::faults::kReplaceMachine:
     case sim::faults::kReturnOldMachine:
@@ -160,6 +161,13 @@ std::vector<std::string> Differences(const sim::Scenario& scenario, const Means&
         "machine would fail them");
   }
   if (!scenario.node.has_secret) lines.push_back("not done: secret: nodes always have one");
+  if (!scenario.latency_bounds.empty()) {
+    lines.push_back("not done: checks.latency: its bounds are in virtual time");
+  }
+  if (!workload.lua.program.empty()) {
+    lines.push_back(
+        "not done: lua, with its always and sometimes: its clients send random commands");
+  }
   if (scenario.node.host_names) lines.push_back("not done: host_names: nodes have only addresses");
   if (!scenario.node.server.forward) {
     lines.push_back("not done: forward: false: every node has to answer the final reads");

@@ -2,10 +2,10 @@
 #include <utility>
 
 #include "net/system/real_system.h"
+#include "sim/os/interruption.h"
 #include "sim/run/run_result.h"
 #include "sim/store/clients/oracle_names.h"
 #include "sim/store/clients/resp_clients.h"
-#include "sim/store/real/interruption.h"
 #include "sim/store/real/load.h"
 #include "sim/store/real/node_plan.h"
 #include "sim/store/real/testbed_facts.h"

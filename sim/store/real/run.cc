@@ -10,9 +10,9 @@
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
 #include "sim/os/host.h"
+#include "sim/os/interruption.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
-#include "sim/store/real/interruption.h"
 #include "sim/store/real/load.h"
 #include "sim/store/real/preparation.h"
 #include "sim/store/real/verdict.h"
@@ -33,7 +33,7 @@ class RealRun {
   RealRun(const sim::Scenario& scenario, uint64_t seed, const RealOptions& options, Testbed* room)
       : scenario_(scenario),
         testbed_(room),
-        history_(scenario.workload.objects),
+        history_(static_cast<uint32_t>(ObjectNames(scenario.workload).size())),
         load_((options.system.empty() ? StartRespLoad : StartPlainLoad)(
             {&scenario, seed, room->Addresses(room->cluster().nodes()), &history_})),
         judge_([this] { return sim::Moment{now()}; }) {}

@@ -83,6 +83,7 @@ NodeRun::NodeRun(const Scenario& scenario, uint64_t seed, const RunOptions& opti
 // The processes refer to members of this object, so they have to end first.
 NodeRun::~NodeRun() {
   cluster_.set_trace(nullptr);
+  cluster_.set_node_observer(nullptr);
   cluster_.KillProcess(client_machine_.id());
   buggify_.reset();
 }
@@ -96,9 +97,14 @@ int NodeRun::RunClients(System& system) {
                                client_actors_,
                                &cluster_.history(),
                                &judge()};
-  if (options_.tape) context.tape = &operations_;
+  context.tape = OperationLog();
+  context.lua = LoadLua(&judge());
+  context.cuts = &cuts_;
   if (recorder_ != nullptr) context.observer = recorder_->clients();
-  if (cluster_.tracing()) context.trace = [this](const std::string& line) { cluster_.Trace(line); };
+  if (cluster_.observed())
+    context.trace = [this](const std::string& line) {
+      cluster_.Remark(NodeId(), line, Topic::kClient);
+    };
   RespClients clients(std::move(context));
   clients_ = &clients;
   clients.Begin();

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "sim/kernel/check_guard.h"
+#include "sim/run/stated_oracles.h"
 #include "sim/store/run/scenario_run.h"
 
 namespace paxosstore::sim {
@@ -31,6 +32,8 @@ Scenario WrittenOut(const Scenario& scenario, const RunReport& report) {
   written.events = report.tape->plan;
   std::erase_if(written.events,
                 [&](const Fault& event) { return event.at > Instant() + written.fault_time; });
+  // A latency bound is a statement about the whole load, so the clients keep drawing it.
+  if (report.failure.has_value() && report.failure->oracle == kLatencyBoundName) return written;
   written.workload.script = report.tape->operations;
   return written;
 }

@@ -24,6 +24,10 @@ namespace paxosstore::sim {
 struct RunOptions {
   // If set, the run stops at this virtual time, and only what has happened until then is checked.
   std::optional<Instant> until;
+  // If set, the run stops after the event with this number, without its final checks.
+  std::optional<uint64_t> last_event;
+  // If set, some random choices differ from those of the seed.
+  std::optional<Variation> variation;
   // The run continues past violations that contain one of these texts (Judge::ContinuePast). A
   // failed CHECK that contains one ends the run without failing it.
   std::vector<std::string> continue_past;

@@ -14,6 +14,7 @@
 #include "sim/kernel/decisions.h"
 #include "sim/kernel/judge.h"
 #include "sim/network/sim_network.h"
+#include "sim/run/performance.h"
 #include "sim/store/faults/store_faults.h"
 #include "sim/store/history/recorded_history.h"
 #include "sim/store/oracles/node_fault.h"
@@ -53,6 +54,7 @@ struct RunReport {
   // checked.
   uint64_t probed_images = 0;
   LatenciesByFault latencies;
+  LatencySummary client_latency;
   ClientCounters clients;
   Counts faults;
   LinkCounters network;

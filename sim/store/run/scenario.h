@@ -10,10 +10,10 @@
 
 #include "core/runtime/time.h"
 #include "sim/kernel/decisions.h"
+#include "sim/run/latency_bound.h"
 #include "sim/store/faults/fault_spec.h"
 #include "sim/store/faults/store_faults.h"
 #include "sim/store/nodes/node_options.h"
-#include "sim/store/oracles/latency_bound.h"
 #include "sim/store/probe/probe_options.h"
 #include "sim/store/run/repair_spec.h"
 #include "sim/store/workload/workload_spec.h"
@@ -79,7 +79,7 @@ struct Scenario {
   // One in this many seeds also runs the exhaustive linearizability search on short histories that
   // the fast check (sim/store/history/witness.h) has already accepted. 0 means never.
   uint64_t search_one_seed_in = 16;
-  LatencyBound latency;
+  std::vector<LatencyBound> latency_bounds;
   // How often the run checks that a node could recover from a power cut at that moment, without
   // actually crashing the node.
   ProbeOptions probe;

@@ -4,12 +4,18 @@
 #include <utility>
 
 #include "sim/kernel/check_guard.h"
+#include "sim/run/stated_oracles.h"
 #include "sim/store/history/linearizability.h"
 #include "sim/store/run/code_points.h"
+#include "sim/store/run/request_times.h"
 #include "sim/store/run/store_purposes.h"
 #include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::sim {
+
+static auto ExpectationsIn(const std::vector<ScriptedOperation>& operations) {
+  return std::ranges::count_if(operations, [](const auto& one) { return !one.expect.empty(); });
+}
 
 WorldOptions WorldOptionsOf(const Scenario& scenario, const RunOptions& options) {
   WorldOptions world = scenario.world;
@@ -23,10 +29,14 @@ void ScenarioRun::Attach(Simulation* simulation, Injector* injector, History* hi
   simulation_ = simulation;
   injector_ = injector;
   history_ = history;
+  injector->Handle(faults::kCutClients,
+                   [this](const Fault& fault) { cuts_.Cut(fault, simulation_->now()); });
   judge().ContinuePast(options_.continue_past);
   if (options_.trace) simulation->set_trace(options_.trace);
   if (options_.tape) simulation->decisions().Record();
   for (const Restriction& only : scenario_.only) simulation->decisions().Restrict(only);
+  if (options_.variation) simulation->decisions().Vary(*options_.variation, &simulation->queue());
+  if (options_.last_event) simulation->StopAfter(*options_.last_event);
   const Ratio active = scenario_.buggify.value_or(Ratio{});
   if (active.numerator > 0) {
     buggify_.emplace(simulation->seed(), active, &simulation->decisions(), &simulation->queue(),
@@ -38,8 +48,13 @@ RunReport ScenarioRun::Complete(const Scenario& given) {
   bool aborted = false;
   try {
     Execute();
+  } catch (const LastEventReached&) {
+    aborted = true;
   } catch (const CheckFailed& failed) {
-    judge().Fail("check", failed.message);
+    const EventQueue& queue = simulation_->queue();
+    const std::string place =
+        failed.node != NodeId() ? "n" + ToString(failed.node) : queue.NameOf(queue.running());
+    judge().Fail("check", place + ": " + failed.message, failed.stack);
     aborted = true;
   }
   RunReport report;
@@ -52,8 +67,9 @@ RunReport ScenarioRun::Complete(const Scenario& given) {
         "no operation was acknowledged, so the run has tested nothing; if that is intended, "
         "set checks { may_acknowledge_nothing: true }");
   }
+  if (!aborted && !EndedEarly()) CheckStatedProperties(&report);
   FillReport(&report);
-  report.conditions = Conditions(given, aborted);
+  report.conditions.merge(Conditions(given, aborted));
   Finish();
   if (Trace* const trace = options_.recording; trace != nullptr) {
     trace->scenario = scenario_.name;
@@ -83,6 +99,7 @@ bool ScenarioRun::PassFaults() {
   if (!PassUntil(fault_time_, [&] { return budget_.EndsFaults(simulation_->now(), events()); }))
     return false;
   fault_time_ = simulation_->now() - Instant();
+  cuts_.Heal();
   return true;
 }
 
@@ -91,13 +108,38 @@ void ScenarioRun::CheckLinearizability() {
   const bool searches =
       scenario_.search_one_seed_in > 0 &&
       SubSeed(simulation_->seed(), "exact search") % scenario_.search_one_seed_in == 0;
-  for (uint32_t object = 0; object < history_->objects(); ++object) {
+  for (uint32_t object = 0; object < history_->objects() && !judge().failed(); ++object) {
     const std::vector<Operation>& operations = history_->of(object);
     CheckOptions options;
     options.always_search = searches && operations.size() <= kSearchOperationsMax;
     if (const std::optional<std::string> violation = FindViolation(operations, options))
       judge().Fail("linearizability", ObjectNames(scenario_.workload)[object] + ": " + *violation);
   }
+}
+
+LuaClients* ScenarioRun::LoadLua(Judge* judge) {
+  if (scenario_.workload.lua.program.empty()) return nullptr;
+  return &lua_.emplace(scenario_.workload, scenario_.world.nodes, judge);
+}
+
+void ScenarioRun::CheckStatedProperties(RunReport* report) {
+  if (lua_.has_value()) report->conditions = lua_->conditions();
+  for (const LatencyBound& bound : scenario_.latency_bounds) {
+    const RequestTimes requests(*history_);
+    const LatencyVerdict verdict = CheckLatencyBound(bound, requests.times, simulation_->now());
+    report->conditions[verdict.condition] = verdict.has_requests;
+    if (verdict.violation.empty()) continue;
+    judge().Fail(kLatencyBoundName, verdict.violation + "\n  request: " +
+                                        ToString(*requests.operations[verdict.request]));
+  }
+  if (const auto expected = ExpectationsIn(scenario_.workload.script); expected > 0) {
+    report->conditions["all operations with `expect` begin before the clients stop"] =
+        ExpectationsIn(operations_) == expected;
+  }
+}
+
+std::vector<ScriptedOperation>* ScenarioRun::OperationLog() {
+  return options_.tape || ExpectationsIn(scenario_.workload.script) > 0 ? &operations_ : nullptr;
 }
 
 // The conditions that a swarm draws are left out, because many of them are not expected to fire.
@@ -148,6 +190,7 @@ void ScenarioRun::FillReport(RunReport* report) {
   report->nodes = scenario_.world.nodes;
   report->starts = simulation_->starts();
   report->refusals = simulation_->refusals();
+  report->client_latency = SummarizeLatencies(RequestTimes(*history_).times, simulation_->now());
   report->faults = injector_->counts();
   report->network = simulation_->network().total();
   report->disks = simulation_->disk_counters();

@@ -14,6 +14,8 @@
 #include "sim/kernel/sometimes.h"
 #include "sim/store/run/event_budget.h"
 #include "sim/store/run/run.h"
+#include "sim/store/workload/client_cuts.h"
+#include "sim/store/workload/lua_clients.h"
 
 namespace paxosstore::sim {
 
@@ -53,14 +55,19 @@ class ScenarioRun {
   // Passes the fault phase. Returns false if the run is over.
   bool PassFaults();
   void CheckLinearizability();
+  // Returns the list to which the clients append their operations, or null if none is needed.
+  std::vector<ScriptedOperation>* OperationLog();
+  // Loads the scenario's Lua program, which reports to `judge`. Returns null if there is none.
+  LuaClients* LoadLua(Judge* judge);
 
   const Scenario& scenario_;
   const RunOptions& options_;
   const EventBudget budget_;
   Duration fault_time_ = scenario_.fault_time;  // The budget may shorten these two phases.
   Duration calm_time_ = scenario_.calm_time;
-  std::vector<ScriptedOperation> operations_;  // filled only if RunOptions::tape is set
+  std::vector<ScriptedOperation> operations_;  // see OperationLog
   std::optional<Buggify> buggify_;
+  ClientCuts cuts_;
 
  private:
   bool EndedEarly() {
@@ -70,10 +77,14 @@ class ScenarioRun {
   std::map<std::string, bool> Conditions(const Scenario& given, bool aborted);
   // Returns true if the run has failed in an oracle that Scenario::may_fail lists.
   bool IsAllowedFailure();
+  // Checks the properties that the scenario states for a whole run, and adds their conditions to
+  // `report`.
+  void CheckStatedProperties(RunReport* report);
   Tape MakeTape();
   void FillReport(RunReport* report);
 
   SometimesCounter sometimes_;
+  std::optional<LuaClients> lua_;
   Simulation* simulation_ = nullptr;
   Injector* injector_ = nullptr;
   History* history_ = nullptr;

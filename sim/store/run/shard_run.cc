@@ -31,8 +31,9 @@ class ShardRun final : public ScenarioRun {
                       : std::make_unique<StoreRecorder>(&world_, options.recording)),
         probe_(&world_, scenario.probe),
         injector_(&world_, PlanFaults(scenario, seed)),
-        clients_(&world_, scenario.workload, options.tape ? &operations_ : nullptr,
-                 recorder_ == nullptr ? nullptr : recorder_->clients()) {
+        clients_(&world_, scenario.workload, OperationLog(),
+                 recorder_ == nullptr ? nullptr : recorder_->clients(), LoadLua(&world_.judge()),
+                 &cuts_) {
     Attach(&world_, &injector_, &world_.history());
     if (recorder_ != nullptr) injector_.set_observer(recorder_->faults());
     if (options_.hear || recorder_ != nullptr || injector_.listens()) {
@@ -196,7 +197,6 @@ void ShardRun::Execute() {
     ReadAllKeys(&world_, scenario_.workload);
   }
   if (!judge().failed()) CheckHistory();
-  CheckLatency(scenario_.latency, world_.history(), &judge());
   if (!judge().failed()) CheckBudgets();
   if (converged && !judge().failed()) EndPhases();
   if (converged) probe_.Finish();

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/kernel/judge.h"
 #include "sim/store/shadow/log_listing.h"
 
 namespace paxosstore::sim {
@@ -118,7 +119,9 @@ void CheckedLog::CheckRecovered() {
     const absl::StatusOr<LogState> found = store_->Load(name);
     if (!found.ok()) CheckError(name, found.status());
     if (found.ok() && found->chosen > shadow_->Of(name).highest) {
-      Fail(name, "a restart finds " + DescribeLogState(*found) + ", which was never written");
+      Fail(name, "a restart finds a state that was never written" +
+                     ExpectedAndSeen("at most entry " + ToString(shadow_->Of(name).highest),
+                                     DescribeLogState(*found)));
     }
     if (may_have_lost || !found.ok()) {
       shadow_->Adopt(name, found.ok() ? std::optional(*found) : std::nullopt);
@@ -185,7 +188,12 @@ absl::StatusOr<ValuePtr> CheckedLog::LoadEntry(std::string_view name, EntryId en
   const auto written = object.chosen.find(entry);
   if (written == object.chosen.end()) return value;
   if (*value != nullptr && !HaveSameContent(*value, written->second)) {
-    Fail(name, "entry " + ToString(entry) + " has another value than the one that was written");
+    Fail(name,
+         "entry " + ToString(entry) + " has another value than the one that was written" +
+             ExpectedAndSeen(
+                 written->second == nullptr ? "no value" : "value " + ToString(written->second->id),
+                 "value " + ToString((*value)->id) + " of " +
+                     std::to_string((*value)->payload.size()) + " bytes"));
   } else if (*value == nullptr && std::ranges::binary_search(HeldEntries(name), entry)) {
     Fail(name, "entry " + ToString(entry) + " is held, but has no value");
   }

@@ -8,12 +8,14 @@
 #include "sim/shrink/minimise.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/subject/store_catalogue.h"
-#include "sim/store/subject/story.h"
+#include "sim/trace/story_text.h"
 
 namespace paxosstore::sim {
 
 RunReport StoreCase::RunWith(uint64_t seed, const RunSettings& settings, RunOptions options) const {
   options.until = settings.until;
+  options.last_event = settings.last_event;
+  options.variation = settings.variation;
   options.continue_past = settings.continue_past;
   options.record = settings.record;
   options.tape |= settings.choices;
@@ -74,7 +76,11 @@ void StoreCase::KeepOperations(const std::vector<size_t>& kept) {
 
 std::vector<std::string> StoreCase::TellStory(uint64_t seed, const RunSettings& settings,
                                               size_t lines_max) const {
-  return StoryOfRun(*this, seed, settings, lines_max);
+  Trace trace;
+  RunSettings recorded = settings;
+  recorded.recording = &trace;
+  Run(seed, recorded);
+  return StoryText(trace, lines_max);
 }
 
 RunResult ResultOf(RunReport report) {
@@ -87,6 +93,8 @@ RunResult ResultOf(RunReport report) {
   result.answered = report.clients.ok;
   result.unknown = report.clients.unknown;
   result.not_done = report.clients.not_done;
+  result.performance = {report.network.sent, report.network.bytes, report.disks.syncs,
+                        report.disks.bytes_written, report.client_latency};
   result.faults = std::move(report.faults);
   for (const FaultKind& kind : kStoreFaultKinds) {
     if (!Injects(kind)) result.faults.erase(std::string(kind.name()));

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/run/stated_oracles.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/probe/power_cut_probe.h"
 #include "sim/store/run/store_purposes.h"
@@ -11,14 +12,14 @@ namespace paxosstore::sim {
 namespace {
 
 // The purposes whose random choices shrinking can remove. The most exotic ones are tried first, so
-// that the choices that remain random are the most ordinary ones.
+// that the choices that remain random are the most ordinary ones. Draw::kPeerChoice always stays
+// random: it also makes the ids of empty disks, and a correct store fails if two of those are
+// equal.
 constexpr Purpose kByChance[] = {
-    purposes::kReorder,     purposes::kDuplicate,      purposes::kLoss,
-    purposes::kClientLoss,  purposes::kAbandon,        purposes::kFailedSync,
-    purposes::kCrashNames,  purposes::kCrashPages,     purposes::kDiskRead,
-    purposes::kRetryPause,  purposes::kClientDelay,    purposes::kSyncTime,
-    purposes::kDelay,       PurposeOf(Draw::kBackoff), PurposeOf(Draw::kPeerChoice),
-    PurposeOf(Draw::kSweep)};
+    purposes::kReorder,  purposes::kDuplicate,      purposes::kLoss,        purposes::kClientLoss,
+    purposes::kAbandon,  purposes::kFailedSync,     purposes::kCrashNames,  purposes::kCrashPages,
+    purposes::kDiskRead, purposes::kRetryPause,     purposes::kClientDelay, purposes::kSyncTime,
+    purposes::kDelay,    PurposeOf(Draw::kBackoff), PurposeOf(Draw::kSweep)};
 
 // Whole nodes first lose the misbehaviour of their clients and the delays between their threads.
 constexpr Purpose kByChanceInNodes[] = {
@@ -52,7 +53,9 @@ std::span<const Purpose> StoreCase::RemovableChoices() const {
 }
 
 // Each change resets one group of the settings that the scenario or the swarm chose.
-std::vector<Case::Simplification> StoreCase::Simplifications(const Failure&) const {
+std::vector<Case::Simplification> StoreCase::Simplifications(const Failure& failure) const {
+  // The user has stated these promises for the settings of the scenario.
+  if (failure.oracle == kLatencyBoundName || failure.oracle == kExpectedAnswerName) return {};
   std::vector<Simplification> all;
   const auto set = [&all](void (*change)(Scenario&)) { all.push_back(Changing(change)); };
   set([](Scenario& s) { s.world.shards = 1; });

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <string_view>
 
+#include "absl/strings/ascii.h"
 #include "sim/store/history/history_evidence.h"
 #include "sim/store/oracles/chosen_agreement.h"
 #include "sim/store/oracles/chosen_kept.h"
@@ -41,18 +42,33 @@ uint64_t NumberAfter(std::string_view text, std::string_view word) {
   return 0;
 }
 
-bool BeginsWithWord(std::string_view text, std::string_view word) {
-  return text.starts_with(word) &&
-         (text.size() == word.size() || text[word.size()] == ':' || text[word.size()] == ' ');
+// Returns the first position of the whole `name` in `text`, or npos: c1#2 does not match c1#23.
+size_t FindName(std::string_view text, std::string_view name) {
+  const auto is_in_word = [text](size_t at) {
+    return at < text.size() && absl::ascii_isalnum(static_cast<unsigned char>(text[at]));
+  };
+  if (name.empty()) return text.npos;
+  for (size_t at = text.find(name); at != text.npos; at = text.find(name, at + 1)) {
+    if ((at == 0 || !is_in_word(at - 1)) && !is_in_word(at + name.size())) return at;
+  }
+  return text.npos;
 }
 
-// Returns true if `text` contains the whole name: c1#2 does not match c1#23.
-bool Names(std::string_view text, std::string_view name) {
-  for (size_t at = text.find(name); at != text.npos; at = text.find(name, at + 1)) {
-    const size_t end = at + name.size();
-    if (end == text.size() || text[end] < '0' || text[end] > '9') return true;
+// Returns the first of the `nodes` that `text` names as "n2" or "node 2", or the null id.
+NodeId FirstNodeIn(std::string_view text, uint32_t nodes) {
+  std::pair<size_t, uint32_t> first(text.npos, 0);
+  for (uint32_t node = 1; node <= nodes; ++node) {
+    for (const char* prefix : {"n", "node "})
+      first = std::min(first, {FindName(text, prefix + std::to_string(node)), node});
   }
-  return false;
+  return NodeId(first.second);
+}
+
+ObjectIndex FirstObjectIn(std::string_view text, const std::vector<std::string>& objects) {
+  std::pair<size_t, ObjectIndex> first(text.npos, 0);
+  for (ObjectIndex i = 0; i < objects.size(); ++i)
+    first = std::min(first, {FindName(text, objects[i]), i});
+  return first.first == text.npos ? kNoObject : first.second;
 }
 
 }  // namespace
@@ -77,6 +93,7 @@ void FailureRecorder::Finish(const Failure& failure) {
     traced.entry = subject.entry;
     traced.told = ToString(*last_);
   }
+  traced.explanation = StackText(failure.stack);
   ReadWords(&traced);
   MarkNamedOperations(&traced);
   if (failure.oracle == "linearizability") ExplainHistory(&traced);
@@ -86,25 +103,20 @@ void FailureRecorder::Finish(const Failure& failure) {
 void FailureRecorder::ReadWords(TracedFailure* traced) {
   const std::string_view what = traced->failure.what;
   const std::vector<std::string>& objects = book_->trace().objects;
-  for (ObjectIndex i = 0; i < objects.size() && traced->object == kNoObject; ++i) {
-    if (BeginsWithWord(what, objects[i])) traced->object = i;
-  }
+  if (traced->object == kNoObject) traced->object = FirstObjectIn(what, objects);
   // An entry that the failure text names takes precedence over the entry of the last report.
-  if (traced->object != kNoObject && BeginsWithWord(what, objects[traced->object] + " entry")) {
+  if (traced->object != kNoObject &&
+      FindName(what, objects[traced->object] + " entry") != what.npos) {
     traced->entry = EntryId(NumberAfter(what, " entry "));
   }
-  if (traced->node != NodeId()) return;
-  const uint64_t nodes = book_->trace().nodes;
-  uint64_t node = what.substr(0, 5) == "node " ? NumberAfter(what, "node ") : 0;
-  if (node == 0 && what.substr(0, 1) == "n") node = NumberAfter(what.substr(0, 8), "n");
-  if (node <= nodes) traced->node = NodeId(static_cast<uint32_t>(node));
+  if (traced->node == NodeId()) traced->node = FirstNodeIn(what, book_->trace().nodes);
 }
 
 void FailureRecorder::MarkNamedOperations(TracedFailure* traced) {
   const std::string_view what = traced->failure.what;
   if (what.find('#') == what.npos || traced->failure.oracle == "linearizability") return;
   for (TracedOperation& operation : book_->trace().operations) {
-    if (!Names(what, operation.name)) continue;
+    if (FindName(what, operation.name) == what.npos) continue;
     operation.guilty = true;
     traced->entry = EntryId();  // the failure concerns the whole operation, not one entry
     if (traced->object == kNoObject) traced->object = operation.object;

@@ -23,7 +23,6 @@ class NodeRecorder final : public Recorder {
  private:
   void Describe(const Frame& frame, TracedMessage* traced) override;
 
-  NodeCluster* const cluster_;
   TraceBook book_;
   OperationRecorder operations_{&book_};
   FailureRecorder failure_{&book_, &operations_};

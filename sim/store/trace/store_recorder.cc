@@ -19,7 +19,7 @@ const char* TracedFamilyOf(const Message& message) {
 
 StoreRecorder::StoreRecorder(World* world, Trace* trace)
     : Recorder(world, trace),
-      book_(world, &world->history(), world->options().objects, trace),
+      book_(world, this, &world->history(), world->options(), trace),
       states_(&book_, &world->watch()),
       operations_(&book_),
       failure_(&book_, &operations_) {}
@@ -36,10 +36,11 @@ void StoreRecorder::Describe(const Frame& frame, TracedMessage* traced) {
   traced->entry = subject.entry;
   traced->text = ToString(message);
   traced->family = TracedFamilyOf(message);
+  traced->background = std::holds_alternative<Heartbeat>(message.body);
 }
 
 void StoreRecorder::Finish() {
-  book_.trace().end = book_.Now();
+  RecordEnd();
   if (const auto& failure = book_.judge().failure()) failure_.Finish(*failure);
 }
 

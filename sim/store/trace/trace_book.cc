@@ -13,20 +13,15 @@ std::string OfCollection(const model::KeyEntry& entry) {
 
 }  // namespace
 
-TraceBook::TraceBook(Simulation* simulation, const History* history,
-                     const std::vector<std::string>& objects, Trace* trace)
-    : simulation_(simulation), history_(history), trace_(trace) {
-  for (const std::string& object : objects) Number(object);
+TraceBook::TraceBook(Simulation* simulation, Recorder* recorder, const History* history,
+                     const WorldOptions& world, Trace* trace)
+    : simulation_(simulation), recorder_(recorder), history_(history), trace_(trace) {
+  for (const std::string& object : world.objects) Number(object);
+  if (!HasZones(world)) return;
+  for (const auto& [node, zone] : ZonesOf(world)) trace->zones.push_back(zone);
 }
 
 Moment TraceBook::Now() const { return simulation_->moment(); }
-
-ObjectIndex TraceBook::Number(std::string_view object) {
-  const auto next = static_cast<ObjectIndex>(trace_->objects.size());
-  const auto [it, added] = objects_.try_emplace(std::string(object), next);
-  if (added) trace_->objects.emplace_back(object);
-  return it->second;
-}
 
 std::string TraceBook::See(const Value& value) {
   std::string id = ToString(value.id);

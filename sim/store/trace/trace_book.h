@@ -6,11 +6,10 @@
 #include <string>
 #include <string_view>
 
-#include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
 #include "core/paxos/value.h"
 #include "sim/store/world/world.h"
-#include "sim/trace/trace.h"
+#include "sim/trace/recorder.h"
 
 namespace paxosstore::sim {
 
@@ -20,11 +19,11 @@ inline constexpr size_t kShownMax = 200;
 
 class TraceBook {
  public:
-  // Creates the shared state for recording `simulation` into `trace`. `objects` names the objects
+  // Creates the shared state for recording `simulation` into `trace`. `world` names the objects
   // of `history`, which keep their indexes in Trace::objects. The pointers must outlive this
   // object.
-  TraceBook(Simulation* simulation, const History* history, const std::vector<std::string>& objects,
-            Trace* trace);
+  TraceBook(Simulation* simulation, Recorder* recorder, const History* history,
+            const WorldOptions& world, Trace* trace);
   TraceBook(const TraceBook&) = delete;
   TraceBook& operator=(const TraceBook&) = delete;
 
@@ -33,7 +32,7 @@ class TraceBook {
   const History& history() const { return *history_; }
   Moment Now() const;
   // Returns the index of `object` in Trace::objects, adding the object if it is new.
-  ObjectIndex Number(std::string_view object);
+  ObjectIndex Number(std::string_view object) { return recorder_->Number(object); }
   // Returns the proposal id of `value` as text, or "" for null. Adds the value's content to
   // Trace::values if it is new.
   std::string See(const ValuePtr& value) { return value == nullptr ? "" : See(*value); }
@@ -41,11 +40,10 @@ class TraceBook {
 
  private:
   Simulation* const simulation_;
+  Recorder* const recorder_;
   const History* const history_;
   Trace* const trace_;
-  // The index of each object in Trace::objects, and (in `values_`) the ids that are already in
-  // Trace::values. Both containers are never iterated, so their order does not matter.
-  absl::flat_hash_map<std::string, ObjectIndex> objects_;
+  // The ids that are already in Trace::values. The set is never iterated.
   absl::flat_hash_set<std::string> values_;
 };
 

@@ -3,5 +3,6 @@ paxosstore_library(sim_workload PLANTED
     client_draws.cc command_maker.cc final_reads.cc
     commands/expiry.cc commands/keys.cc commands/forms.cc commands/hashes.cc commands/lists.cc commands/sets.cc
     commands/sorted_sets.cc commands/streams.cc commands/strings.cc commands/tables.cc
+    expected_answer.cc lua_clients.cc
   PLANTED_SOURCES client_call.cc client.cc
   LINK sim_world)

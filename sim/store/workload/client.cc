@@ -6,6 +6,8 @@
 
 #include "core/base/planted_bug.h"
 #include "sim/store/workload/call_checks.h"
+#include "sim/store/workload/expected_answer.h"
+#include "sim/store/workload/lua_clients.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -25,8 +27,8 @@ Duration DrawPipelineGap(const ClientDraws& draws, uint64_t operation) {
 Client::Client(ClientContext context, uint32_t number)
     : session_{context, number,
                context.world->queue().AddActor("client " + std::to_string(number))},
-      known_(context.spec->objects),
-      must_read_(context.spec->objects) {
+      known_(context.world->history().objects()),
+      must_read_(known_.size()) {
   TakeNewName();
   for (const ScriptedOperation& operation : context.spec->script) {
     if (operation.client == number && !NeedsResp(operation.kind)) plan_.push_back(operation);
@@ -55,7 +57,7 @@ bool Client::Joins(const ScriptedOperation& next) const {
 
 void Client::ScheduleNext() {
   const bool is_scripted = !session_.spec().script.empty();
-  if (is_scheduled_ || (is_scripted && plan_.empty())) return;
+  if (is_scheduled_ || IsInLuaStep() || (is_scripted && plan_.empty())) return;
   if (open_ > 0 && (plan_.empty() || !Joins(plan_.front()))) return;
   Duration pause;
   if (is_scripted) {
@@ -78,6 +80,9 @@ void Client::BeginNext() {
     session_.After(paused_until_ - now, [this] { ScheduleNext(); });
     return;
   }
+  LuaClients* const lua = session_.context.lua;
+  if (plan_.empty() && lua != nullptr && lua->Drives(session_.number))
+    plan_.emplace_back().kind = OperationKind::kLua;
   if (plan_.empty()) {
     const uint64_t unique = uint64_t{session_.number} * 10'000'000 + operations_ + 1;
     plan_ = DrawPlan(session_, operations_ + 1, unique, must_read_);
@@ -90,6 +95,10 @@ void Client::BeginNext() {
   if (open_ > 0) next.node = calls_.back().terms().first_node;
   if (next.node == NodeId()) next.node = session_.draws().FirstNode(operations_, last_good_);
   if (session_.context.record != nullptr) session_.context.record->push_back(next);
+  if (next.kind == OperationKind::kLua) {
+    lua->Begin(next, session_.draws().At(purposes::kCommand, next.number, 0));
+    return ContinueLuaStep(nullptr);
+  }
   if (next.kind != OperationKind::kList) return BeginCall(std::move(next));
   ++open_;
   listings_.emplace_back(&session_, next, [this, is_scripted](const std::vector<uint32_t>& found) {
@@ -99,6 +108,19 @@ void Client::BeginNext() {
     }
     ScheduleNext();
   });
+}
+
+bool Client::IsInLuaStep() const {
+  return session_.context.lua != nullptr && session_.context.lua->IsInStep(session_.number);
+}
+
+void Client::ContinueLuaStep(const Operation* ended) {
+  LuaClients::Wait wait =
+      session_.context.lua->Resume(session_.number, ended, session_.world().now());
+  if (session_.stopped) return;
+  if (wait.request.has_value()) return BeginCall(*std::move(wait.request));
+  if (!wait.pause.has_value()) return ScheduleNext();
+  session_.After(*wait.pause, [this] { ContinueLuaStep(nullptr); });
 }
 
 void Client::BeginCall(ScriptedOperation operation) {
@@ -127,8 +149,12 @@ void Client::BeginCall(ScriptedOperation operation) {
     observer->OnBegin(session_.number, terms.handle);
   }
   ++open_;
-  calls_.emplace_back(&session_, std::move(terms), [this](ClientCall& call) { OnCallEnded(call); })
-      .Begin();
+  auto on_end = [this, expect = std::move(operation.expect)](ClientCall& call) {
+    World& world = session_.world();
+    CheckExpectedAnswer(expect, world.history(), call.terms().handle, &world.judge());
+    OnCallEnded(call);
+  };
+  calls_.emplace_back(&session_, std::move(terms), std::move(on_end)).Begin();
   ScheduleNext();
 }
 
@@ -139,6 +165,8 @@ std::optional<RequestId> Client::MakeId(const ScriptedOperation& operation) cons
   if (operation.kind == OperationKind::kFutureToken) {
     return RequestId{name_, sequence_, EntryId(), false, kFarFutureToken};
   }
+  // A Lua program does not know that it has to read, and a request without an id cannot expire.
+  if (IsInLuaStep() && must_read_[operation.object]) return std::nullopt;
   // A client that expects an answer must be able to ask again.
   if (!session_.answers_expected && session_.draws()
                                         .At(purposes::kCommand, operation.number, 1)
@@ -181,6 +209,7 @@ void Client::OnCallEnded(const ClientCall& call) {
   // client id.
   if (call.operation().fate == Fate::kUnknown) TakeNewName();
   CheckEndedCall(session_.world(), calls_, call);
+  if (IsInLuaStep()) return ContinueLuaStep(&call.operation());
   ScheduleNext();
 }
 

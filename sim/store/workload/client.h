@@ -43,6 +43,9 @@ class Client {
   bool Joins(const ScriptedOperation& next) const;
   void ScheduleNext();
   void BeginNext();
+  bool IsInLuaStep() const;
+  // Resumes the Lua step, and carries out what it waits for. `ended` is its last request, or null.
+  void ContinueLuaStep(const Operation* ended);
   void BeginCall(ScriptedOperation operation);
   std::optional<RequestId> MakeId(const ScriptedOperation& operation) const;
   // Returns the state of the key that the previous call, a WATCH, saw for this EXEC. Returns

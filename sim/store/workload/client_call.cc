@@ -118,7 +118,7 @@ void ClientCall::Arrive(uint32_t attempt, bool is_duplicate) {
   host.Submit(
       std::move(request),
       [this, attempt, is_duplicate, arrived = world.now()](Result result) {
-        CheckOutcomeIsKnown(session_->world(), At(attempt).node, arrived, result);
+        CheckOutcomeIsKnown(session_->world(), At(attempt).node, arrived, result, operation());
         Reply(attempt, is_duplicate, std::move(result));
       },
       extra);

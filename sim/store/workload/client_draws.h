@@ -15,8 +15,8 @@ namespace paxosstore::sim {
 // Occasion identifies the operation and the attempt.
 namespace purposes {
 inline constexpr Purpose kThink("think", 12);
-inline constexpr Purpose kCommand("command", 13);
-inline constexpr Purpose kNode("node", 14);
+inline constexpr Purpose kCommand = Purpose("command", 13).DefiningOperations();
+inline constexpr Purpose kNode = Purpose("node", 14).DefiningOperations();
 inline constexpr Purpose kAbandon("abandon", 15);
 inline constexpr Purpose kRetryPause("retry pause", 16);
 inline constexpr Purpose kClientLoss("client loss", 17);

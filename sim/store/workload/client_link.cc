@@ -1,5 +1,7 @@
 #include "sim/store/workload/client_link.h"
 
+#include "sim/store/workload/client_cuts.h"
+
 namespace paxosstore::sim {
 namespace {
 
@@ -11,6 +13,9 @@ constexpr uint64_t kBadLinkStates = 5;
 // The state is a function of the client, the node and the time. No operation has the number 0, so
 // that number identifies these choices.
 LinkState StateOfLink(const ClientSession& session, NodeId node) {
+  const ClientCuts* const cuts = session.context.cuts;
+  if (cuts != nullptr && cuts->IsCut(session.number, node, session.world().now()))
+    return LinkState::kBlocked;
   const auto period = static_cast<uint64_t>(session.world().now().ns / kLinkStateLasts.ns);
   RandomStream random = session.draws().At(purposes::kClientLoss, 0, period << 8 | node.value());
   if (!random.Chance(session.spec().links.bad)) return LinkState::kGood;

@@ -116,6 +116,7 @@ ClientPlan DrawAfterListing(const ClientSession& session, uint64_t number,
   const bool flushes = random.Chance(session.spec().use.flushes);
   ClientPlan plan;
   for (const uint32_t object : objects) {
+    if (object >= session.spec().objects) continue;  // The user's keys are left alone.
     if (!flushes && !random.Chance({kObjectsReadMax, objects.size()})) continue;
     Commands types;
     std::vector<std::string> del = {"del"};

@@ -15,13 +15,14 @@ class ClientPool {
  public:
   // Creates the clients that `spec` describes. REQUIRES: the world's objects are ObjectNames(spec).
   // The world must outlive the pool, and none of its events may run after the pool is gone. If
-  // `record` is not null, each operation is appended to it when it begins. If `observer` is not
-  // null, it must outlive the pool.
+  // `record` is not null, each operation is appended to it when it begins. The other pointers may
+  // be null too, and must otherwise outlive the pool.
   ClientPool(World* world, const WorkloadSpec& spec,
-             std::vector<ScriptedOperation>* record = nullptr, ClientObserver* observer = nullptr)
+             std::vector<ScriptedOperation>* record = nullptr, ClientObserver* observer = nullptr,
+             LuaClients* lua = nullptr, const ClientCuts* cuts = nullptr)
       : spec_(spec), commands_(&spec_) {
-    const ClientContext context{world,        &spec_, &commands_, &counters_,
-                                &client_ids_, record, observer};
+    const ClientContext context{world,  &spec_,   &commands_, &counters_, &client_ids_,
+                                record, observer, lua,        cuts};
     for (uint32_t i = 1; i <= spec_.clients; ++i) {
       clients_.push_back(std::make_unique<Client>(context, i));
     }

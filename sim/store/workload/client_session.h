@@ -15,6 +15,9 @@
 
 namespace paxosstore::sim {
 
+class ClientCuts;
+class LuaClients;
+
 // Counts operations by outcome, and their attempts, summed over all clients of a run.
 struct ClientCounters {
   uint64_t ok = 0;
@@ -34,6 +37,8 @@ struct ClientContext {
   // If not null, each client appends its operations to this list as they begin.
   std::vector<ScriptedOperation>* record = nullptr;
   ClientObserver* observer = nullptr;
+  LuaClients* lua = nullptr;         // null if no client runs a Lua program
+  const ClientCuts* cuts = nullptr;  // may be null
 };
 
 struct ClientSession {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/object_of_key.h"
 #include "core/base/slots.h"
 #include "sim/store/workload/draw_weighted.h"
 #include "sim/store/workload/internal_commands.h"
@@ -80,6 +81,10 @@ std::vector<std::string> ObjectNames(const WorkloadSpec& spec) {
     names.push_back(spec.slots == 0 ? name
                                     : NameInSlot(name, i % spec.slots * (kSlots / spec.slots)));
   }
+  for (const std::string& key : spec.keys) {
+    const std::string_view object = ObjectOfKey(key);
+    if (std::ranges::count(names, object) == 0) names.emplace_back(object);
+  }
   return names;
 }
 
@@ -105,6 +110,14 @@ uint32_t CommandMaker::DrawObject(RandomStream& random) const {
 
 std::vector<CommandMaker::Key> CommandMaker::KeysOf(uint32_t object,
                                                     const std::string& name) const {
+  if (object >= spec_->objects) {
+    // The types of the user's keys are unknown. A GET of another type gets a checked error.
+    std::vector<Key> named;
+    for (const std::string& key : spec_->keys) {
+      if (ObjectOfKey(key) == name) named.push_back({key, model::KeyType::kString});
+    }
+    return named;
+  }
   const TypesOfTen& of_ten = spec_->of_ten;
   if (!IsTagged(*spec_, object)) return {{name, TypeAt(of_ten, object)}};
   // The keys alternate between two types, if there are as many.

@@ -55,7 +55,7 @@ enum class OperationKind : uint8_t {
   // A write whose retry token (a timestamp) lies in the far future. The store must reject it.
   kFutureToken,
 
-  // Only the RESP clients of whole nodes (sim/store/clients) have the remaining kinds. These have
+  // Only the RESP clients of whole nodes (sim/store/clients) have the next kinds. These have
   // no commands, use keys of their own, and draw their details by the operation's number.
   kCount,           // a deep pipeline of INCR and GET on one key
   kSplit,           // an MSET or DEL on several objects, followed by MGET and EXISTS
@@ -68,18 +68,25 @@ enum class OperationKind : uint8_t {
   kLogin,           // commands before and after AUTH
   kGarbage,         // bytes that are not valid RESP
   kSlowReader,      // requests for large replies that the client does not read
+
+  // One call of the function `step` of WorkloadSpec::lua, at either level. It has no commands, and
+  // may make any number of plain requests.
+  kLua,
 };
 // The name of each OperationKind in scenario files, in the order of the enum.
-inline constexpr std::array<std::string_view, 20> kOperationKindNames = {
-    "plain",           "watch", "exec",    "pipelined",  "long wait", "list",    "keys",    "clear",
-    "future token",    "count", "split",   "job",        "block",     "publish", "scripts", "route",
-    "server commands", "login", "garbage", "slow reader"};
+inline constexpr std::array<std::string_view, 21> kOperationKindNames = {
+    "plain",   "watch",       "exec",         "pipelined", "long wait",       "list",
+    "keys",    "clear",       "future token", "count",     "split",           "job",
+    "block",   "publish",     "scripts",      "route",     "server commands", "login",
+    "garbage", "slow reader", "lua"};
 
 // Returns true if only RESP clients can run an operation of this kind. Other clients skip it.
-constexpr bool NeedsResp(OperationKind kind) { return kind >= OperationKind::kCount; }
+constexpr bool NeedsResp(OperationKind kind) {
+  return kind >= OperationKind::kCount && kind != OperationKind::kLua;
+}
 // Returns true if an operation of this kind has ScriptedOperation::commands.
 constexpr bool HasCommands(OperationKind kind) {
-  return kind != OperationKind::kList && !NeedsResp(kind);
+  return kind != OperationKind::kList && kind < OperationKind::kCount;
 }
 
 // One client operation, fixed in advance by a script or a plan. It starts at `at`, or when the
@@ -93,6 +100,15 @@ struct ScriptedOperation {
   std::vector<model::Command> commands;
   NodeId node;  // the node that gets the first attempt; 0 means a random node
   OperationKind kind = OperationKind::kPlain;
+  // If not empty, a plain operation must have one of these outcomes (expected_answer.h).
+  std::vector<std::string> expect = {};
+};
+
+// A program that clients run instead of drawing their operations (lua_clients.h).
+struct LuaSpec {
+  std::string program;   // the source text; empty if there is no program
+  std::string file;      // the name of the source in messages; may be empty
+  uint32_t clients = 0;  // Only the clients up to this number run the program; 0 means all.
 };
 
 // The probabilities with which a client's next operation is of a special kind instead of kPlain.
@@ -200,6 +216,10 @@ struct WorkloadSpec {
   // If not empty, the clients issue exactly these operations instead of random ones. The list is
   // ordered by time.
   std::vector<ScriptedOperation> script = {};
+  // The keys that the user has named. Their objects follow the `objects` generated ones, and get no
+  // random operations.
+  std::vector<std::string> keys = {};
+  LuaSpec lua = {};
 };
 
 }  // namespace paxosstore::sim

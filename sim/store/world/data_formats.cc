@@ -35,8 +35,7 @@ void RaiseToWhatAllRead(World& world, NodeId node, ShardId shard, bool have_all_
                                                ToString(other) + " cannot read");
   }
   CHECK(host.RaiseDataFormat(format).ok());
-  if (world.tracing())
-    world.Trace("n" + ToString(node) + " has data format " + std::to_string(format));
+  world.Remark(node, "has data format " + std::to_string(format));
 }
 
 }  // namespace

@@ -142,7 +142,9 @@ absl::Status Operator::Ask(const Order& order, ShardId shard, MemberChange chang
     }
     const Configuration& now = world_->NewestOf(shard);
     if (now.Find(change.member.id) == nullptr && !now.WasRemoved(change.member.id)) {
-      ASSIGN_OR_RETURN(change.member.blank, concerned->Prepare());
+      absl::StatusOr<decltype(change.member.blank)> blank;
+      world_->ActAs(change.member.id, [&] { blank = concerned->Prepare(); });
+      ASSIGN_OR_RETURN(change.member.blank, blank);
     }
   } else if (concerned != nullptr && AfterChange(world_->NewestOf(shard), change).ok()) {
     // A node that has drained its slots refuses forwarded requests for one time-out. If changes
@@ -152,14 +154,19 @@ absl::Status Operator::Ask(const Order& order, ShardId shard, MemberChange chang
                                   world_->now() + world_->options().shard.request_timeout * 2,
                                   /*cause=*/1);
     }
-    if (!concerned->DrainSlots(change.slots))
-      return absl::UnavailableError("it has requests under way");
+    bool drained = false;
+    world_->ActAs(change.member.id, [&] { drained = concerned->DrainSlots(change.slots); });
+    if (!drained) return absl::UnavailableError("it has requests under way");
   }
   const std::vector<NodeId> keepers =
       KeepersOf(world_->placement(), shard, world_->NewestOf(shard));
-  Replica* const asked = Reach(keepers[order.rounds % keepers.size()], shard);
+  const NodeId keeper = keepers[order.rounds % keepers.size()];
+  Replica* const asked = Reach(keeper, shard);
   if (asked == nullptr) return absl::UnavailableError("a member is down");
-  return asked->ChangeMembers(world_->ConfigurationOf(shard), change);
+  absl::Status answer;
+  world_->ActAs(keeper,
+                [&] { answer = asked->ChangeMembers(world_->ConfigurationOf(shard), change); });
+  return answer;
 }
 
 std::optional<std::string> Operator::FindUnfinished() const {

@@ -61,7 +61,11 @@ void PlannedStops::Poll(NodeId node) {
     if (!is_drained && IsFaultFreeSince(*world_, stop.since) &&
         std::ranges::none_of(shards, has_changed)) {
       world_->judge().Fail(
-          kName, "node " + ToString(node) + " has been stopping since " + ToString(stop.since));
+          kName,
+          "node " + ToString(node) + " has been stopping since " + ToString(stop.since) +
+              ExpectedAndSeen("all shards drain within " + ToString(StopBound(world_->options())),
+                              std::to_string(stop.shards_drained) + " of " +
+                                  std::to_string(shards.size()) + " have drained"));
     }
     world_->KillProcess(node);
     if (stop.restarts) world_->Start(node);
@@ -82,14 +86,16 @@ void PlannedStops::Poll(NodeId node) {
 
 // A request that has run out of time is not checked. It may have competed with others, whatever
 // reason its result gives.
-void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result) {
+void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result,
+                         const Operation& operation) {
   if (result.outcome != Outcome::kUnknown) return;
   if (result.reason != kGivenAway && result.reason != kShuttingDown) return;
   if (world.now() - arrived > world.options().shard.request_timeout / 2) return;
   if (!IsFaultFreeSince(world, arrived)) return;
   world.judge().Fail(PlannedStops::kName, "node " + ToString(node) +
                                               " does not know the outcome of a request of " +
-                                              ToString(arrived) + ", because " + result.reason);
+                                              ToString(arrived) + ", because " + result.reason +
+                                              ": " + ToString(operation));
 }
 
 }  // namespace paxosstore::sim

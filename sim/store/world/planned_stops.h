@@ -10,6 +10,7 @@
 #include <map>
 
 #include "core/messages/request.h"
+#include "sim/store/history/history.h"
 #include "sim/store/world/world.h"
 
 namespace paxosstore::sim {
@@ -49,7 +50,8 @@ class PlannedStops {
 
 // Fails if `result` leaves the outcome of a request unknown only because of a planned stop or a
 // change of members, although there was no fault. The request reached `node` at `arrived`.
-void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result);
+void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result,
+                         const Operation& operation);
 
 }  // namespace paxosstore::sim
 

@@ -207,7 +207,8 @@ absl::Status ReplicaHost::OnOpened() {
   if (!disk_.damaged() && generations().knows_all && generations().configuration.id < counted_by_) {
     context_.judge->Fail(DurableBeforeVisible::kName,
                          ActorName(node_, shard_) + " has used configuration " +
-                             ToString(counted_by_) + ", which its disk does not hold");
+                             ToString(counted_by_) + ", which its disk does not hold: it holds " +
+                             ToString(generations().configuration.id));
   }
   counted_by_ = generations().configuration.id;
   return CheckRecovered();
@@ -226,9 +227,10 @@ void ReplicaHost::OnServing() {
   // A node that has deleted its replica must still know where the shard has gone.
   if (newest_counted_by_ != ConfigurationId() && IsUnharmed() &&
       process_->replica->standing().members.id < newest_counted_by_) {
-    context_.judge->Fail(
-        DurableBeforeVisible::kName,
-        ActorName(node_, shard_) + " has forgotten configuration " + ToString(newest_counted_by_));
+    context_.judge->Fail(DurableBeforeVisible::kName,
+                         ActorName(node_, shard_) + " has forgotten configuration " +
+                             ToString(newest_counted_by_) + ": it knows only " +
+                             ToString(process_->replica->standing().members.id));
   }
   context_.on_serving(node_);
 }
@@ -300,7 +302,8 @@ void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
   if (shard() != nullptr && context_.options->initial_members == 0 && !HasZones(*context_.options))
     done = process->backlog.Checked(
         request, [this] { return context_.queue->now(); }, std::move(done));
-  const uint64_t ticket = process->requests.Begin(context_.queue->now() + extra, request.object);
+  const uint64_t ticket =
+      process->requests.Begin(context_.queue->now() + extra, request.object, request.id);
   const Answers::Asked asked = process->answers.Begin(request, context_.queue->now());
   for (Monitor* monitor : *context_.monitors) monitor->OnRequest(node_, ticket, request);
   done = [this, ticket, object = request.object, done = std::move(done)](Result result) mutable {
@@ -308,32 +311,38 @@ void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
     std::move(done)(std::move(result));
   };
   // The callback cannot outlive the process, because a destroyed shard drops it without calling it.
-  process_->replica->Submit(std::move(request), [this, process, ticket, asked,
-                                                 done = std::move(done)](Result result) mutable {
-    process->requests.End(ticket);
-    process->answers.End(asked, result, context_.queue->now());
-    std::move(done)(std::move(result));
+  simulation_->ActAs(node_, [&] {
+    process_->replica->Submit(std::move(request), [this, process, ticket, asked,
+                                                   done = std::move(done)](Result result) mutable {
+      process->requests.End(ticket);
+      process->answers.End(asked, result, context_.queue->now());
+      std::move(done)(std::move(result));
+    });
   });
 }
 
 void ReplicaHost::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) {
   const uint64_t ticket = process_->requests.Begin(context_.queue->now());
-  router()->ListObjects(
-      from, limit,
-      [process = process_.get(), ticket, done = std::move(done)](ObjectPage page) mutable {
-        process->requests.End(ticket);
-        std::move(done)(std::move(page));
-      });
+  simulation_->ActAs(node_, [&] {
+    router()->ListObjects(
+        from, limit,
+        [process = process_.get(), ticket, done = std::move(done)](ObjectPage page) mutable {
+          process->requests.End(ticket);
+          std::move(done)(std::move(page));
+        });
+  });
 }
 
 uint64_t ReplicaHost::open_requests() const { return process_->requests.open(); }
 
 void ReplicaHost::BeginStop() {
-  router()->BeginStop();
+  simulation_->ActAs(node_, [&] { router()->BeginStop(); });
   process_->stopping = true;
 }
 
-void ReplicaHost::Drain(Work drained) { native()->router().Drain(std::move(drained)); }
+void ReplicaHost::Drain(Work drained) {
+  simulation_->ActAs(node_, [&] { native()->router().Drain(std::move(drained)); });
+}
 
 void ReplicaHost::CheckRequests() {
   if (process_ == nullptr || paused()) return;

@@ -148,7 +148,7 @@ MembersTrack World::TrackOf(std::string_view object) const {
 }
 
 void World::OnMembers(NodeId node, ShardId shard, const Configuration& configuration) {
-  if (tracing()) Trace("n" + ToString(node) + " uses the configuration " + ToString(configuration));
+  if (observed()) Remark(node, "uses " + ToString(configuration), Topic::kConfiguration);
   auto& [known, counts_by, taken_over] = members_[shard.value()];
   const auto id = static_cast<uint16_t>(configuration.id.value());
   if (id > counts_by[IndexOf(node)]) Reach(node, milestones::kSwitchesMembers);
@@ -176,8 +176,9 @@ Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
   absl::StatusOr<std::shared_ptr<const Message>> decoded = bytes_.Decode(bytes);
   if (decoded.ok() == corrupt) {
     judge_.Fail("the wire carries messages",
-                corrupt ? "a flipped bit was not noticed in " + ToString(message)
-                        : ToString(message) + ": " + std::string(decoded.status().message()));
+                corrupt ? "a flipped bit was not noticed: " + ToString(message)
+                        : "a message is not decoded as it was sent: " + ToString(message) + ": " +
+                              std::string(decoded.status().message()));
   }
   return decoded.ok() ? Frame(*std::move(decoded)) : frame;
 }

@@ -19,7 +19,8 @@ constexpr uint64_t kEventsARun = 20'000;
 std::vector<std::string> ScenarioNames() {
   std::vector<std::string> names;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("scenarios")) {
-    if (entry.path().parent_path().filename() == "regressions") continue;
+    const std::string folder = entry.path().parent_path().filename();
+    if (folder == "regressions" || folder == "examples") continue;
     if (entry.path().extension() == ".textproto") names.push_back(entry.path().stem().string());
   }
   std::sort(names.begin(), names.end());

@@ -1,5 +1,11 @@
 #!/usr/bin/env python3
-"""Trace pages in headless Chromium, by keyboard and mouse: page_browser_test.py WRITE_TRACE_PAGES. Exit code 77: no browser."""
+"""Trace pages in headless Chromium, by keyboard and mouse: page_browser_test.py WRITE_TRACE_PAGES. Exit code 77: no browser.
+
+The environment variable PAXSIM_PLANTED is the path of that program.
+"""
+
+import os
+import subprocess
 
 from page_case import PageTest, main
 
@@ -40,25 +46,20 @@ class OpeningTest(PageTest):
         self.assertIn("down: loses power", self.text("[role=status]"))
 
     def test_what_a_history_shows_is_told_where_it_happened_not_at_the_end_of_the_run(self):
-        self.open("failed")
-        view, led = self.ask("""(() => {
-            const run = {...app.run, failure: {...app.run.failure, entry: 0, node: 0}}, filter = {...newFilter(), object: 1};
-            const led = whatLedHere(run, app.events, new Focus(run, app.book, filter));
-            return [windowOfFailure(run, app.events, led), led.positions.map((k) => ledWords(run, app.events.kind[k], app.events.row[k]))];
-        })()""")
+        self.open("history")
+        view, led = self.ask("[app.view, [...document.querySelectorAll('#led-list button')].map((b) => b.textContent)]")
         began, ended = self.ask("(() => { const o = app.run.operations, i = o.guilty.indexOf(1); return [o.t[i], o.until[i]]; })()")
         self.assertTrue(view["from"] < began < ended < view["to"] < self.ask("app.run.failure.t"))
         self.assertIn("shows the violation", " ".join(led))
-        self.assertEqual(sum("is chosen: a majority" in line for line in led), 8)
+        version = self.ask("app.run.operations.version[app.run.operations.guilty.indexOf(1)]")
+        self.assertIn(f"[{version}] is chosen: a majority", " ".join(led))
+        self.assertLessEqual(len(led), 81)
         self.assertNotIn("in memory", " ".join(led))
         self.assertNotIn("fault ends: partition", " ".join(led))  # later
 
     def test_what_a_node_did_with_an_operation_at_last_is_in_view(self):
-        self.open("failed")
-        view = self.ask("""(() => {
-            const run = {...app.run, failure: {...app.run.failure, entry: 0, node: 2}}, filter = {...newFilter(), object: 1};
-            return windowOfFailure(run, app.events, whatLedHere(run, app.events, new Focus(run, app.book, filter)));
-        })()""")
+        self.open("operation")
+        view = self.ask("app.view")
         began = self.ask("app.run.operations.t[app.run.operations.guilty.indexOf(1)]")
         self.assertTrue(view["from"] < began < self.ask("app.run.failure.t") <= view["to"])
 
@@ -69,6 +70,23 @@ class OpeningTest(PageTest):
             endSyncsOfTheDead(syncs, {count: 3, t: [2, 9, 20], node: [1, 1, 1], state: [0, 0, 0]});
             return syncs.until;
         })()"""), [9, 100, 7])
+
+    def test_a_real_failure_with_nine_nodes(self):
+        scenario = os.path.join(self.folder.name, "nine.textproto")
+        with open(scenario, "w", encoding="utf-8") as file:
+            file.write("cluster { nodes: 9 }")
+        ran = subprocess.run([os.environ["PAXSIM_PLANTED"], "run", scenario, "--seed", "1", "--bug", "AcceptNotSynced", "--trace",
+                              os.path.join(self.folder.name, "nine.html")], capture_output=True, text=True, check=False)
+        self.assertEqual(ran.returncode, 1, ran.stdout + ran.stderr)
+        self.open("nine")
+        self.assertLessEqual(self.ask("app.diagram.lanes.foot(9)"), self.ask("app.diagram.height"))
+        self.assertLessEqual(self.ask("document.documentElement.scrollWidth"), 1280)
+        self.assertRegex(self.text("#led-list"), r"core/paxoslog/object_log.cc:\d+")
+        self.assertNotRegex(self.text("#led-list"), r"→ n\dheartbeat")
+        panels = self.ask("""[...document.querySelectorAll("#led-list button")].map((button) => { button.click();
+            return document.getElementById("panel").textContent; }).join("\\n")""")
+        self.assertRegex(panels, r"Decision of n\d.*Sourcecore/.*Zonezone-\d.*Event\d+Caused by.*Requests waiting")
+        self.assertNotRegex(panels, "undefined|NaN")
 
     def test_without_a_failure_all_of_it_is_in_view(self):
         self.open("passed")

@@ -18,7 +18,7 @@ class PageTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             subprocess.run([WRITER, folder], check=True)
             paths = sorted(glob.glob(os.path.join(folder, "*.html")))
-            self.assertEqual(len(paths), 8)
+            self.assertEqual(len(paths), 11)
             for path in paths:
                 page = ElementTree.parse(path).getroot()
                 data, script = page.iter("script")

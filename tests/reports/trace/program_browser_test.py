@@ -80,6 +80,24 @@ class ProgramTest(PageTest):
             self.assertEqual(places, sorted(places), name)
             self.assertLess(self.ask("app.view.to - app.view.from"), self.ask("app.run.end"))
 
+    def test_a_page_opens_where_a_request_hangs(self):
+        self.open("hang")
+        self.assertLess(self.ask("app.view.to"), 10e6)
+        self.assertRegex(self.text("#panel"), "Decision of n2waits for <b>the lock</b>.*Sourcequeue.cc:20.*Requests waiting.*pop")
+        self.assertRegex(self.text("#led-list"), "queue.cc:20Here c2#1 stops making progress")
+        self.assertIn("Commit0123abc", self.text("header"))
+
+    def test_why_shows_both_runs_and_links_to_the_picture(self):
+        self.open("hang")
+        self.assertIn("after 1.500 ms (event 3) fail", self.text("#inevitable"))
+        self.assertIn("a late message0 of 8", self.text("#needed"))
+        self.assertEqual(self.texts("#compared .first ~ tr td"),
+                         ["1.500 ms n2 waits for <b>the lock</b> queue.cc:20", "", "", "1.500 ms n2 answers queue.cc:30"])
+        self.ask("document.querySelector('#compared button').click()")
+        self.assertIn("Sourcequeue.cc:10", self.text("#panel"))
+        self.ask("document.querySelector('#panel .related').click()")
+        self.assertEqual(self.selected(), ["message", 0])
+
     def test_a_single_node_has_nothing_about_messages(self):
         self.open("database")
         self.assertNotIn("message", self.text("#legend") + self.text("#kinds"))

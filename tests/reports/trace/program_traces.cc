@@ -112,6 +112,30 @@ sim::Trace RaftTrace(int commands) {
   return run.Fail(2, "leader completeness", "n2 leads term 2 without a committed command");
 }
 
+sim::Trace HangingTrace() {
+  ProgramRun run("Queue.Answers", 2);
+  const auto decide = [&run](const char* text, const char* source) {
+    run.trace.decisions.push_back({run.trace.end, NodeId(2), sim::kNoObject, text, source});
+    return sim::WhyResult::Step{run.trace.end, NodeId(2), text, source};
+  };
+  run.Call("pop()");
+  run.Send(1, 2, "Forward", "pop");
+  const sim::WhyResult::Step takes = decide("takes the request", "queue.cc:10");
+  run.Pass(500);
+  const sim::WhyResult::Step waits = decide("waits for <b>the lock</b>", "queue.cc:20");
+  run.Pass(30'000'000);
+  run.trace.commit = "0123abc";
+  sim::WhyResult& why = run.trace.why.emplace();
+  why.points = {{takes.at, 2, 8}, {waits.at, 8, 8}};
+  why.inevitable = waits.at;
+  why.needs = {{takes.at.time, "a late message", 0, 8}};
+  why.change = "without the late message";
+  why.rows = {{takes, takes}, {waits, {}}, {{}, {{waits.at, NodeId(2), "answers", "queue.cc:30"}}}};
+  why.first_difference = 1;
+  why.suspects = {{waits, 10, 0}};
+  return run.Fail(0, "operations end", "an operation has not ended");
+}
+
 sim::Trace DatabaseTrace() {
   ProgramRun run("Database.KeepsWrites", 1);
   run.State(1, "open, 0 keys");

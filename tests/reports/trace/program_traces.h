@@ -13,6 +13,9 @@ sim::Trace RaftTrace(int commands);
 // Returns a run of one node without messages or attempts, which loses a write in a power cut.
 sim::Trace DatabaseTrace();
 
+// Returns a run in which a request hangs, with decisions, a commit and a result of `paxsim why`.
+sim::Trace HangingTrace();
+
 }  // namespace paxosstore::reports
 
 #endif  // PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_

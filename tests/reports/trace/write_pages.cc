@@ -1,6 +1,5 @@
-// Pages for the browser: write_trace_pages FOLDER writes passed.html, failed.html, hostile.html,
-// empty.html and large.html of the store, and raft.html, families.html and database.html of other
-// programs.
+// Writes the pages for the browser tests, of the store and of other programs: write_trace_pages
+// FOLDER.
 #include <fstream>
 #include <iostream>
 #include <string>
@@ -55,6 +54,13 @@ int main(int argc, char** argv) {
   };
   write("passed.html", Make({}));
   write("failed.html", Make({.entries = 200, .fails = true}));
+  paxosstore::sim::Trace history = Make({.entries = 200, .fails = true});
+  history.failure->entry = {};
+  history.failure->node = paxosstore::NodeId(2);
+  write("operation.html", history);
+  history.failure->node = {};
+  write("history.html", history);
+  write("hang.html", paxosstore::reports::HangingTrace());
   write("hostile.html", Hostile());
   write("raft.html", paxosstore::reports::RaftTrace(20));
   write("families.html", ManyFamilies());

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 #include <sstream>
 
@@ -10,6 +11,8 @@
 #include "sim/check/formats/formats.h"
 #include "sim/check/register_evidence.h"
 #include "sim/check/register_steps.h"
+#include "tests/sim/check/drawn_history.h"
+#include "tests/sim/check/permutation_oracle.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -150,6 +153,32 @@ TEST(FindEvidence, AHistoryThatIsTrueHasNone) {
   RegisterHistories histories = *read;
   EXPECT_THAT(FindEvidence(histories.keys[0].operations, &histories.values, kBudget).guilty,
               testing::IsEmpty());
+}
+
+TEST(LegalAnswers, AreThoseThatTryingAllOrdersAllows) {
+  int several = 0;
+  for (uint64_t seed = 0; seed < 3000; ++seed) {
+    RandomStream random(seed, nullptr);
+    DrawnHistory history = DrawTrueHistory(
+        {.unique = seed % 2 == 0, .unanswered = true, .cas = true}, {3, 6, 3, 2}, random);
+    std::vector<RegisterOperation>& all = history.operations;
+    const auto last = std::ranges::max_element(all, {}, [](const RegisterOperation& one) {
+      return one.span.answered() ? one.span.end : 0;
+    });
+    if (last == all.end() || last->verb != RegisterVerb::kRead || !last->span.answered()) continue;
+    std::vector<std::string> expected;
+    for (last->seen = 0; last->seen < history.values.size(); ++last->seen) {
+      if (SomeOrderExplains(all, history.values))
+        expected.push_back(history.values.Shown(last->seen));
+    }
+    last->seen = history.values.Number("wrong");
+    const auto culprit = static_cast<uint32_t>(last - all.begin());
+    ASSERT_THAT(FindLegalAnswers(all, &history.values, culprit).answers,
+                testing::UnorderedElementsAreArray(expected))
+        << HistoryText(all, history.values);
+    several += expected.size() > 1 ? 1 : 0;
+  }
+  EXPECT_GT(several, 50);
 }
 
 }  // namespace

@@ -88,7 +88,16 @@ class Library(unittest.TestCase):
 class Tutorial(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
+        run("git init -q && git -c user.name=A -c user.email=a@example.org commit -q --allow-empty -m First", "source/tutorial")
         build("source/tutorial", "tutorial")
+
+    def test_a_failure_names_the_commit_of_the_user_and_can_be_explained_and_debugged(self):
+        commit = run("git rev-parse --short=7 HEAD", "source/tutorial").strip()
+        self.assertIn(f"tutorial (commit {commit}), with paxsim", run("./tutorial --version", "tutorial"))
+        run("./tutorial shrink Tutorial.Step1 --seed 42 --out small.json", "tutorial")
+        self.assertEqual(json.loads(read(f"{TOP}/tutorial/small.json"))["commit"], commit)
+        self.assertIn("> failing", run("./tutorial why small.json", "tutorial"))
+        self.assertIn("Stopped at the violation", run("./tutorial debug small.json --batch", "tutorial"))
 
     def test_its_commands_print_what_it_shows(self):
         for session in sessions_of(TUTORIAL, read(TUTORIAL)):

@@ -202,7 +202,7 @@ TEST(PosixFilesTest, CallsAppearInTheTraceAndDoNotChangeTheRun) {
   RunSettings traced;
   traced.trace = [&log](const std::string& line) { log += line + "\n"; };
   EXPECT_EQ(test.Run(1, traced).trace_hash, test.Run(1, {}).trace_hash);
-  EXPECT_THAT(log, testing::HasSubstr("n1: write a: 3\n"));
+  EXPECT_THAT(log, testing::HasSubstr("n1 calls write a: 3\n"));
 }
 
 }  // namespace

@@ -138,9 +138,9 @@ TEST_F(ShrinkTest, TheStorySaysWhatWasNotDurable) {
   EXPECT_THAT(story, Contains(HasSubstr("not on its disk at the end")));
 }
 
-TEST_F(ShrinkTest, ALongStorySaysThatItBeginsLate) {
+TEST_F(ShrinkTest, ALongStorySaysThatLinesAreLeftOut) {
   const FailureCase failing = Find(BugNamed("kReadWithoutMajority"), Crashes(), 60);
-  EXPECT_THAT(TellStory(failing, 5).front(), HasSubstr("earlier lines are left out"));
+  EXPECT_THAT(TellStory(failing, 5).front(), HasSubstr("less relevant lines are left out"));
 }
 
 TEST_F(ShrinkTest, ARunContinuesPastAKnownViolation) {
@@ -173,6 +173,28 @@ TEST(StoreCaseTest, EventsThatEndAFaultAreNotCounted) {
   RunReport report;
   report.faults = {{"crash", 3}, {"restart", 100}};
   EXPECT_EQ(ResultOf(report).faults, (Counts{{"crash", 3}}));
+}
+
+TEST(Signature, PlacesValuesAndDetailsDoNotCount) {
+  const auto of = [](const std::string& what) { return SignatureOf({"oracle", what, {}}); };
+  EXPECT_EQ(of("n1/s0: accounts: a write is lost: c1#2 set a b"), "oracle: a write is lost");
+  EXPECT_EQ(of("only n1, n2, n3 have voted"), of("only n2 have voted"));
+  EXPECT_EQ(of(R"x(it reads "a: \")" instead of [x, {y}])x"), "oracle: it reads # instead of #");
+}
+
+TEST(Signature, OfACheckIsItsFileAndCondition) {
+  EXPECT_EQ(
+      SignatureOf({"check", "n2/s0: core/a.cc:17: CHECK failed: f(1) == (b | c) (x vs y)", {}}),
+      "check: core/a.cc: f(1) == (b | c)");
+}
+
+TEST(Signature, EachStatedPropertyHasItsOwn) {
+  EXPECT_NE(SignatureOf({"always", "rule 1", {}}), SignatureOf({"always", "rule 2", {}}));
+  const auto of = [](const std::string& seen) {
+    return SignatureOf({"expected answer", "wrong\n  expected: 1\n  seen: " + seen, {}});
+  };
+  EXPECT_NE(of("get a -> 2"), of("get b -> 2"));
+  EXPECT_EQ(of("get a -> 2"), of("get a -> 3"));
 }
 
 TEST(Signature, NumbersDoNotCount) {

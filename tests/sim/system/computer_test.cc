@@ -221,6 +221,10 @@ TEST(ComputerTest, FailedCheckReachesTheCallerOfTheSimulation) {
       ADD_FAILURE();
     } catch (const CheckFailed& failed) {
       EXPECT_EQ(failed.message.find("!in_callback") != std::string::npos, in_callback);
+      // The stack is that of the fiber, not that of the code that resumed it.
+      const std::string stack = StackText(failed.stack);
+      EXPECT_NE(stack, "");
+      EXPECT_EQ(stack.find("Process::Resume"), stack.npos) << stack;
     }
     EXPECT_TRUE(unwound);
   }

@@ -16,6 +16,12 @@ TEST(CMacros, BranchesAreListedAndCounted) {
   EXPECT_EQ(result.counters, (Counts{{"steps", 2}}));
 }
 
+TEST(CMacros, ALogLineIsInTheStoryWithItsSource) {
+  EXPECT_THAT(
+      TestCase("test", OneNode([](Node&) { Step(7); })).TellStory(1, {}, 10),
+      testing::Contains(testing::EndsWith("n1 takes 7 steps  (tests/sim/test/c_macros.c:9)")));
+}
+
 TEST(CMacros, AnAssertionFailsTheRun) {
   EXPECT_THAT(FailureOf(OneNode([](Node&) { Step(-1); })),
               testing::StartsWith("assert(count >= 0): n1: c_macros.c:5"));

@@ -24,7 +24,7 @@ PAXSIM = os.path.abspath(sys.argv.pop(1)) if len(sys.argv) > 1 else os.path.join
 
 # Actions that are known to exist, with the major version that has been looked at.
 ACTIONS = {"actions/checkout@v6", "actions/upload-artifact@v7", "actions/download-artifact@v8",
-           "mikepenz/action-junit-report@v6"}
+           "actions/cache/restore@v5", "actions/cache/save@v5", "mikepenz/action-junit-report@v6"}
 WORKFLOW_KEYS = {"name", "on", "permissions", "defaults", "env", "concurrency", "jobs"}
 JOB_KEYS = {"name", "if", "needs", "runs-on", "container", "timeout-minutes", "permissions", "strategy", "env", "steps"}
 STEP_KEYS = {"name", "if", "id", "uses", "with", "run", "env"}
@@ -58,12 +58,12 @@ def container_of(job):
 
 
 def commands():
-    """(where, "campaign" or "merge", the rest of the line) of every call of paxsim."""
+    """(where, the command, the rest of the line) of every call of paxsim."""
     for path in [*recipe_files(), "docs/CAMPAIGNS.md"]:
         text = re.sub(r"\\\n\s*", " ", read(path))
         # A YAML list item that goes on in the next line.
         text = re.sub(r"\n {6,}(--)", r" \1", text)
-        for verb, rest in re.findall(r"paxsim\}?\"? (campaign|merge)\b([^|`\n]*)", text):
+        for verb, rest in re.findall(r"paxsim\}?\"? (campaign|merge|compare)\b([^|`\n]*)", text):
             yield path, verb, rest
     for name in ("campaign.yaml", "merge.yaml"):
         for job in kubernetes(name):
@@ -78,7 +78,7 @@ class PaxsimTest(unittest.TestCase):
         return set(re.findall(r"(?m)^\s+(?:-\w,)?(--[a-z][a-z-]*)", said.stdout))
 
     def test_every_option_of_the_recipes_exists(self):
-        options = {verb: self.options(verb) for verb in ("campaign", "merge")}
+        options = {verb: self.options(verb) for verb in ("campaign", "merge", "compare")}
         found = list(commands())
         # Were the pattern above to miss them, nothing would be tested.
         self.assertGreater(len([f for f in found if f[0].startswith("tools/ci")]), 6)
@@ -86,6 +86,15 @@ class PaxsimTest(unittest.TestCase):
         for path, verb, rest in found:
             for option in re.findall(r"(?<!\S)(--[a-z][a-z-]*)", rest):
                 self.assertIn(option, options[verb], f"{path}: paxsim {verb}{rest}")
+
+    def test_every_command_of_a_pipeline_has_fresh_seeds_and_the_known_failures(self):
+        found = [command for command in commands() if command[0].endswith(".yml")]
+        self.assertEqual(len(found), 10)
+        for path, verb, rest in found:
+            if verb != "merge":
+                self.assertRegex(rest, r'--first-seed "\$\(*first', path)
+            if verb != "compare":
+                self.assertIn("--known tools/ci/known --fail-on new", rest, path)
 
     def test_every_file_of_the_recipes_is_written(self):
         named = set()
@@ -100,7 +109,8 @@ class PaxsimTest(unittest.TestCase):
                 self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             for shard in ("shard-1-of-2", "shard-2-of-2"):
                 self.assertTrue(os.path.exists(os.path.join(out, shard, "results.jsonl")), shard)
-            done = subprocess.run([PAXSIM, "merge", out], cwd=ROOT, capture_output=True, text=True, check=False)
+            done = subprocess.run([PAXSIM, "merge", out, "--known", "tools/ci/known", "--fail-on", "new"], cwd=ROOT,
+                                  capture_output=True, text=True, check=False)
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             for name in named - {"results.jsonl"}:
                 self.assertTrue(os.path.exists(os.path.join(out, name)), name)

@@ -37,6 +37,10 @@ add_test(NAME paxsim_shrink_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/shrink_tes
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_shrink_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
 
+add_test(NAME paxsim_properties_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/properties_test.sh" $<TARGET_FILE:paxsim>
+  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+set_tests_properties(paxsim_properties_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
+
 add_test(NAME paxsim_history_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/history_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_history_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
@@ -46,3 +50,8 @@ add_test(NAME paxsim_planted_bugs_page_test
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_page_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_planted_bugs_page_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_60})
+
+# Stops of `replay` and `debug`, gdb's printers, neighbours, Ctrl-C and commits.
+add_test(NAME paxsim_debugging_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/debugging_test.sh" $<TARGET_FILE:paxsim>
+  "${CMAKE_CXX_COMPILER}" WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+set_tests_properties(paxsim_debugging_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})

@@ -12,7 +12,7 @@ expect TheSummaryCountsElements 0 'elements +[0-9]+ entries applied, .* objects 
 expect ABareNameIsABuiltInScenario 0 'scenario steady, seed 3' run steady --seed 3 --until 1s
 expect UntilStopsThere 0 '0\.25 s of virtual time' run "$work/short.textproto" --until 250ms
 expect VerbosePrintsMessages 0 'n1 -> n2' run "$work/short.textproto" --verbose
-printf 'faults { crashes { rate { every: "100ms" } } }\nphases { faults: "1s" grace: "500ms" calm: "200ms" }\n' \
+printf 'faults { crashes { every: "100ms" } }\nphases { faults: "1s" grace: "500ms" calm: "200ms" }\n' \
   >"$work/crashing.textproto"
 expect VerbosePrintsFaults 0 's fault: (crash|kill process)' run "$work/crashing.textproto" --verbose
 expect VerbosePrintsStartsAndEnds 0 'n[123] (loses power|is killed|starts)' run "$work/crashing.textproto" --verbose

@@ -43,6 +43,16 @@ expect AFileThatCannotBeWrittenIsNamed 2 'cannot write .*/no/such' "${run[@]}" -
 sed '0,/"replies":\[{"bulk":"[^"]*"}\]/s//"replies":[{"bulk":"invented"}]/' "$whole" >"$work/wrong.jsonl"
 expect AWrongAnswerIsFound 1 '^key k[0-3]: NOT linearizable: ' check "$work/wrong.jsonl" --format store
 expect AndShown 1 'get k[0-3] -> "invented" +\|-' check "$work/wrong.jsonl" --format store
+expect WithItsLine 1 "seen: .*invented.*, line $(grep -n -m1 invented "$work/wrong.jsonl" | cut -d: -f1)\)" check "$work/wrong.jsonl" --format store
+expect AndTheLegalAnswers 1 'expected: ("|\(nil\))' check "$work/wrong.jsonl" --format store
+expect TooLittleTimeLeavesItUndecided 3 'the time is up' check "$whole" --format store --ignore-versions --time 0s
+expect EnoughTimeDoesNot 0 '^linearizable' check "$whole" --format store --ignore-versions --time 1h
+zero=(check tests/data/starts_at_zero.edn --format jepsen)
+expect ARegisterStartsUnwritten 1 'expected: nil .*--initial' "${zero[@]}"
+expect UnlessItHasAnInitialValue 0 '^linearizable: 1 operation ' "${zero[@]}" --initial 0
+expect WhichIsThenTheLegalAnswer 1 'expected: 5$' "${zero[@]}" --initial 5
+expect CallAndAnswerAreCited 1 'lines 1, 2 +1 +read: 0' "${zero[@]}"
+expect ABadInitialValueIsRefused 2 'expected one value' "${zero[@]}" --initial '[1'
 expect TooSmallABudgetLeavesItUndecided 3 '^undecided' check "$whole" --format store --ignore-versions --budget 3
 sed '5s/"start":[0-9]*/"start":1/' "$whole" >"$work/bad.jsonl"
 expect AnErrorNamesFileLineAndField 2 'bad.jsonl:5: start: event 1 appears in line 2 already' check "$work/bad.jsonl" --format store

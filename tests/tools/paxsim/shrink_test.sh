@@ -31,7 +31,7 @@ sed -i '/^bug:/d' "$work/PromiseNotSynced.failure.textproto"
 # Errors name file, line and field, and nothing is written.
 sed 's/nodes: [0-9]*/nodes: 4/; s/^seed: .*/seed: 1 cluster: 1/' "$work/AdoptsNothing.failure.textproto" >"$work/broken"
 "$paxsim" replay "$work/broken" 2>"$work/err" >/dev/null
-[ $? -eq 2 ] && grep -q "broken:[0-9]*:" "$work/err" && ok ABrokenFileIsRefused || bad "$(cat "$work/err")"
+[ $? -eq 125 ] && grep -q "broken:[0-9]*:" "$work/err" && ok ABrokenFileIsRefused || bad "$(cat "$work/err")"
 "$paxsim" shrink steady --seed 1 --out "$work/none" 2>"$work/err" >/dev/null
 [ $? -eq 2 ] && grep -q 'does not fail' "$work/err" && [ ! -e "$work/none" ] && ok APassingSeedIsNotShrunk || bad "$(cat "$work/err")"
 exit $failed

@@ -38,6 +38,8 @@ expect ANodeIsDumped 0 '^n2 at 2\.000000s$' "${run[@]}" --dump 2
 expect WithItsProcess 0 '^  process +(serving|down|paused|starting)' "${run[@]}" --dump 2
 expect WithItsDisk 0 'log-000001 +[0-9,]+ bytes, durable' "${run[@]}" --dump 2
 expect WithMemoryBesidePlatter 0 '^        platter  ' "${run[@]}" --dump 2
+expect WithItsTimers 0 '^    due at [0-9.]+s, set at ' "${run[@]}" --dump 2
+expect WithItsDecisions 0 '^    [0-9.]+s e[0-9]+ n2 .*\.cc:[0-9]+\)$' "${run[@]}" --dump 2
 expect AllNodesAreDumped 0 '^n3 at 2\.000000s$' "${run[@]}" --dump all
 expect ANodeThatIsNotThereIsRefused 2 'this run has 3 nodes; give a number from 1 to 3, or all' run crashes --until 1ms --dump 4
 expect SoIsWhatIsNoNumber 2 'give a number' "${run[@]}" --dump two

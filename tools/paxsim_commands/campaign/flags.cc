@@ -1,6 +1,7 @@
 #include "tools/paxsim_commands/campaign/flags.h"
 
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "core/runtime/units.h"
 #include "sim/campaign/digest.h"
 #include "tools/paxsim_commands/commands.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -86,6 +88,11 @@ void AddScopeOptions(const CliCommand& campaign, CampaignFlags* flags) {
   campaign.Text("--shard", &flags->shard,
                 "Run only this part, such as 3/8; default: what GoogleTest, Slurm or Kubernetes "
                 "set in the environment");
+  campaign.RepeatedText("--stored", &flags->stored,
+                        "Replay this stored failure, or all in this directory, before the seeds; "
+                        "may be repeated. Those of --known are replayed without this flag");
+  campaign.Flag("--fail-fast", &flags->fail_fast,
+                "Start no more seeds after a failure that makes the campaign fail");
   campaign.Number("--jobs", &flags->jobs, "Number of processes; does not change the results", 1,
                   1024);
 }
@@ -109,13 +116,7 @@ void AddOutputOptions(const CliCommand& campaign, CampaignFlags* flags) {
                                      "report.html, junit.xml, summary.json, and one stored failure "
                                      "of each kind with its trace. A shard uses a subdirectory");
   campaign.Flag("--resume", &flags->resume, "Continue the campaign that is in --out").Needs(out);
-  const Argument known = campaign.Text(
-      "--known", &flags->known,
-      "Compare with the campaign in this --out directory: which failures are new, known or gone");
-  campaign
-      .Text("--fail-on", &flags->fail_on,
-            "all or new: whether failures that --known has already seen make the campaign fail")
-      .Needs(known);
+  flags->known.AddTo(campaign);
   campaign.Text("--shrink", &flags->shrink_time,
                 "Spend at most this long on shrinking the stored failures; 0s: do not shrink");
   campaign.Flag("--json", &flags->json, "Print the summary as JSON");
@@ -128,6 +129,28 @@ absl::StatusOr<std::chrono::milliseconds> ParseTimeFlag(const std::string& flag,
   const absl::StatusOr<Duration> time = units::ParseDuration(text);
   if (time.ok()) return std::chrono::milliseconds(time->ns / 1'000'000);
   return absl::InvalidArgumentError(flag + ": " + std::string(time.status().message()));
+}
+
+void KnownFlags::AddTo(const CliCommand& command) {
+  const Argument known = command.Text(
+      "--known", &folder,
+      "Compare with the campaign in this --out directory: which failures are new, known or gone");
+  command
+      .Text("--fail-on", &fail_on,
+            "all or new: with new, known failures change neither the verdict nor the exit code, "
+            "and are skipped tests in junit.xml")
+      .Needs(known);
+}
+
+absl::StatusOr<std::optional<KnownFailures>> KnownFlags::Load(const std::string& out) const {
+  if (fail_on != "all" && fail_on != "new")
+    return absl::InvalidArgumentError("--fail-on " + fail_on + ": expected all or new");
+  if (folder.empty()) return std::optional<KnownFailures>();
+  std::error_code ignored;
+  if (std::filesystem::equivalent(folder, out, ignored))
+    return absl::InvalidArgumentError("--known names the directory of this campaign itself");
+  ASSIGN_OR_RETURN(KnownFailures known, KnownFailures::Load(folder));
+  return std::optional(std::move(known));
 }
 
 void AddFlags(const CliCommand& campaign, CampaignFlags* flags) {
@@ -144,6 +167,7 @@ absl::Status MakePlan(const CampaignFlags& flags, const Program& program, Campai
   plan->rerun_one_in = flags.rerun_one_in;
   plan->rerun_with = flags.rerun_with;
   header->build = BuildOfThisProgram();
+  header->commit = ProgramCommit();
   header->first_seed = flags.first_seed;
   header->rerun_one_in = flags.rerun_one_in;
   header->require_sometimes = flags.require_sometimes;

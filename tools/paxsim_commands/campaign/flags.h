@@ -13,6 +13,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "reports/campaign/known_failures.h"
 #include "sim/campaign/campaign.h"
 #include "sim/campaign/header.h"
 #include "tools/command_line/command_line.h"
@@ -23,6 +24,18 @@ namespace paxosstore::paxsim {
 
 // By default, one seed in this many runs a second time, to check that runs are deterministic.
 inline constexpr uint64_t kRerunOneInByDefault = 50;
+
+// The flags --known and --fail-on, which `campaign` and `merge` share.
+struct KnownFlags {
+  void AddTo(const CliCommand& command);
+  // Returns the known failures, or nullopt without --known. It is an error if --known names `out`,
+  // the directory of the new report.
+  absl::StatusOr<std::optional<KnownFailures>> Load(const std::string& out) const;
+  bool tolerates() const { return fail_on == "new"; }
+
+  std::string folder;
+  std::string fail_on = "all";
+};
 
 struct CampaignFlags {
   std::vector<std::string> scenarios;
@@ -40,8 +53,9 @@ struct CampaignFlags {
   bool json = false;
   SettingsFlags settings;  // A campaign has no --until.
   bool require_sometimes = false;
-  std::string known;
-  std::string fail_on = "all";
+  KnownFlags known;
+  std::vector<std::string> stored;
+  bool fail_fast = false;
 };
 
 // Parses `text` as a duration such as "10m". `flag` is the flag's name, for the error message.

@@ -17,6 +17,7 @@
 #include "sim/trace/trace.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/failure_files.h"
+#include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -94,6 +95,7 @@ Kept Keeper::Keep(const reports::RunRecord& run) const {
   record.recording = &trace;
   sim::Rerun(*failing, record);
   trace.replay = ShellQuoted(plan_.program) + " replay " + ShellQuoted(path);
+  trace.commit = ProgramCommit();
   program_.hooks->CompleteTrace(&trace);
   const std::string page = name + ".html";
   const bool written = WriteText(fs::path(options_.folder) / page, reports::TracePage(trace));

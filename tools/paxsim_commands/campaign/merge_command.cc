@@ -16,6 +16,7 @@
 #include "reports/campaign/verdict.h"
 #include "sim/campaign/results_file.h"
 #include "tools/paxsim_commands/campaign/kept_failures.h"
+#include "tools/paxsim_commands/campaign/stored_runs.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/failure_files.h"
 
@@ -28,6 +29,7 @@ struct MergeFlags {
   std::vector<std::string> folders;
   std::string out;
   bool json = false;
+  KnownFlags known;
 };
 
 // Returns all results files in `folders` and their subfolders, in ascending order.
@@ -59,10 +61,12 @@ class ResultMerger {
 
   absl::StatusOr<reports::CampaignReport> Merge();
   const std::string& folder() const { return folder_; }
+  const std::optional<KnownFailures>& known() const { return known_; }
 
  private:
   absl::Status Add(const fs::path& file, const CampaignHeader& header);
   absl::Status BringFailures(reports::CampaignReport* report) const;
+  absl::Status BringStoredRuns(reports::CampaignReport* report) const;
   absl::StatusOr<std::string> Bring(const fs::path& name) const;
 
   const MergeFlags& flags_;
@@ -70,6 +74,7 @@ class ResultMerger {
   const std::string folder_;
   std::vector<fs::path> files_;
   std::optional<ReportBuilder> builder_;
+  std::optional<KnownFailures> known_;
 };
 
 absl::Status ResultMerger::Add(const fs::path& file, const CampaignHeader& header) {
@@ -117,7 +122,20 @@ absl::Status ResultMerger::BringFailures(reports::CampaignReport* report) const 
   return absl::OkStatus();
 }
 
+absl::Status ResultMerger::BringStoredRuns(reports::CampaignReport* report) const {
+  for (const fs::path& results : files_) {
+    ASSIGN_OR_RETURN(const auto runs, ReadStoredRuns(results.parent_path().string()));
+    for (const reports::StoredRun& run : runs) {
+      report->stored_runs.push_back(run);
+      RETURN_IF_ERROR(Bring(fs::path(run.path).filename()).status());
+    }
+  }
+  std::ranges::sort(report->stored_runs, {}, &reports::StoredRun::path);
+  return absl::OkStatus();
+}
+
 absl::StatusOr<reports::CampaignReport> ResultMerger::Merge() {
+  ASSIGN_OR_RETURN(known_, flags_.known.Load(folder_));
   ASSIGN_OR_RETURN(files_, FindResults(flags_.folders));
   // The header of the lowest shard represents all shards, so the order of the files is irrelevant.
   std::vector<std::pair<CampaignHeader, fs::path>> shards;
@@ -145,7 +163,9 @@ absl::StatusOr<reports::CampaignReport> ResultMerger::Merge() {
   reports::CampaignReport report = builder_->Finish();
   std::error_code ignored;
   fs::create_directories(folder_, ignored);
+  RETURN_IF_ERROR(BringStoredRuns(&report));
   RETURN_IF_ERROR(BringFailures(&report));
+  if (flags_.known.tolerates()) known_->Tolerate(&report);
   RETURN_IF_ERROR(WriteOutputs(report, folder_));
   return report;
 }
@@ -155,6 +175,7 @@ int ExitCode(const reports::CampaignReport& report) {
   for (const reports::Trouble trouble : reports::TroublesOf(report)) {
     switch (trouble) {
       case reports::Trouble::kFailures:
+      case reports::Trouble::kStoredFailures:
       case reports::Trouble::kCanariesNotFound:
       case reports::Trouble::kNeverReached:
       case reports::Trouble::kNeverFired:
@@ -177,6 +198,7 @@ int Execute(const MergeFlags& flags, const Program& program) {
   } else {
     std::printf("%s", reports::CampaignTable(*report).c_str());
     std::printf("%s", reports::CampaignText(*report, FilesIn(merger.folder())).c_str());
+    if (merger.known().has_value()) std::printf("%s", merger.known()->Compare(*report).c_str());
   }
   return ExitCode(*report);
 }
@@ -192,6 +214,7 @@ void AddMerge(const CliCommand& app, const Program& program) {
              "Directories of shards, or directories that contain them; in any order")
       .Required();
   merge.Text("--out", &flags->out, "Directory for the report; default: the first DIR");
+  flags->known.AddTo(merge);
   merge.Footer(
       "Exit codes: as for campaign; 2 also if a shard or a run is missing, or a shard was cut "
       "short.");

@@ -14,6 +14,7 @@
 #include "reports/text_summary.h"
 #include "sim/os/host.h"
 #include "tools/paxsim_commands/campaign/kept_failures.h"
+#include "tools/paxsim_commands/campaign/stored_runs.h"
 #include "tools/paxsim_commands/commands.h"
 
 namespace paxosstore::paxsim {
@@ -64,6 +65,23 @@ absl::Status CampaignRunner::OpenResults() {
   return results_->Begin(header_);
 }
 
+absl::Status CampaignRunner::Begin() {
+  ASSIGN_OR_RETURN(known_, flags_.known.Load(folder_));
+  reports::CampaignReport report;
+  ASSIGN_OR_RETURN(report.stored_runs, ReplayStoredFailures(flags_, program_, plan_));
+  if (flags_.known.tolerates()) known_->Tolerate(&report);
+  stored_runs_ = std::move(report.stored_runs);
+  for (const reports::StoredRun& run : stored_runs_) {
+    if (!run.red()) continue;
+    failed_fast_ = flags_.fail_fast;
+    if (!flags_.json) absl::PrintF("FAILED: %s\n  replay: %s\n", run.what, run.replay);
+  }
+  std::fflush(stdout);
+  if (folder_.empty()) return absl::OkStatus();
+  RETURN_IF_ERROR(OpenResults());
+  return WriteStoredRuns(stored_runs_, folder_);
+}
+
 void CampaignRunner::OnEnded(const reports::RunRecord& run, const ProgressLine& progress) {
   elapsed_ms_ = std::max(elapsed_ms_, run.ended_ms);
   if (results_ != nullptr) trouble_.Update(results_->Append(run));
@@ -72,7 +90,9 @@ void CampaignRunner::OnEnded(const reports::RunRecord& run, const ProgressLine& 
   ++totals_.runs;
   totals_.failures += failed ? 1 : 0;
   totals_.events += run.events;
-  if (!failed || flags_.json) return;
+  if (!failed || (flags_.known.tolerates() && known_->Has(*run.failure))) return;
+  failed_fast_ = flags_.fail_fast;
+  if (flags_.json) return;
   progress.Clear();
   std::printf("%s", reports::FailureText(*run.failure, run.seed, run.replay).c_str());
   std::fflush(stdout);
@@ -108,7 +128,7 @@ bool CampaignRunner::RunAll() {
     if (results_ != nullptr) trouble_.Update(results_->SyncIfDue());
     if (progress.IsDue()) ShowProgress(runs, &progress);
   };
-  events.stop = [this] { return signalled != 0 || !trouble_.ok(); };
+  events.stop = [this] { return signalled != 0 || failed_fast_ || !trouble_.ok(); };
   std::signal(SIGINT, EndCleanly);
   std::signal(SIGTERM, EndCleanly);
   const bool whole = RunCampaign(plan_, events);
@@ -116,7 +136,7 @@ bool CampaignRunner::RunAll() {
   std::signal(SIGINT, SIG_DFL);
   if (signalled == 0) std::signal(SIGTERM, SIG_DFL);
   progress.Clear();
-  ended_ = whole && signalled == 0 && trouble_.ok();
+  ended_ = whole && !failed_fast_ && signalled == 0 && trouble_.ok();
   if (results_ == nullptr) return whole;
   if (ended_ && !plan_.seeds.has_value()) trouble_.Update(results_->End(header_));
   trouble_.Update(results_->Sync());
@@ -128,6 +148,8 @@ reports::CampaignReport CampaignRunner::MakeReport() const {
   builder.AddShard(header_.shard.index, elapsed_ms_, ended_);
   reports::CampaignReport report = builder.Finish();
   report.missing_shards.clear();  // Other processes run the other shards.
+  report.stored_runs = stored_runs_;
+  if (flags_.known.tolerates()) known_->Tolerate(&report);
   return report;
 }
 
@@ -155,17 +177,9 @@ void CampaignRunner::Print(const reports::CampaignReport& report) const {
   if (known_.has_value()) std::printf("%s", known_->Compare(report).c_str());
 }
 
-// With --fail-on new, failures that the earlier campaign also had do not fail this campaign.
-bool CampaignRunner::Passed(const reports::CampaignReport& report) const {
-  if (flags_.fail_on != "new" || known_->AnyNew(report)) return report.green();
-  reports::CampaignReport others = report;
-  others.groups.clear();
-  others.all.failures = 0;
-  return others.green();
-}
-
 int CampaignRunner::ExitCode(const reports::CampaignReport& report) const {
-  if (signalled == 0) return Passed(report) ? kPassed : kFailureFound;
+  if (failed_fast_) std::fprintf(stderr, "--fail-fast: stopped after the first failure\n");
+  if (signalled == 0) return report.green() ? kPassed : kFailureFound;
   std::fprintf(stderr, "interrupted by %s; %s\n", signalled == SIGINT ? "Ctrl-C" : "a signal",
                folder_.empty() ? "the same command starts from the beginning"
                                : "the same command with --resume continues");
@@ -173,20 +187,7 @@ int CampaignRunner::ExitCode(const reports::CampaignReport& report) const {
 }
 
 int CampaignRunner::Execute(std::chrono::seconds shrink_time) {
-  if (flags_.fail_on != "all" && flags_.fail_on != "new") {
-    return Refuse("--fail-on " + flags_.fail_on + ": expected all or new");
-  }
-  if (!flags_.known.empty()) {
-    std::error_code ignored;
-    if (std::filesystem::equivalent(flags_.known, folder_, ignored))
-      return Refuse("--known names the directory of this campaign itself");
-    absl::StatusOr<KnownFailures> known = KnownFailures::Load(flags_.known);
-    if (!known.ok()) return Refuse(known.status());
-    known_ = *std::move(known);
-  }
-  if (!folder_.empty()) {
-    if (const absl::Status opened = OpenResults(); !opened.ok()) return Refuse(opened);
-  }
+  if (const absl::Status begun = Begin(); !begun.ok()) return Refuse(begun);
   if (!header_.shard.source.empty()) {
     std::fprintf(stderr, "shard %u of %u, as %s says\n", header_.shard.index, header_.shard.count,
                  header_.shard.source.c_str());

@@ -39,6 +39,8 @@ class CampaignRunner {
  private:
   std::string Folder() const;
   absl::Status OpenResults();
+  // Does everything that precedes the seeds, including the replay of stored failures.
+  absl::Status Begin();
   bool RunAll();
   void OnEnded(const reports::RunRecord& run, const ProgressLine& progress);
   // Updates the progress line. `runs` is the number of runs that this process has to do, or nullopt
@@ -48,7 +50,6 @@ class CampaignRunner {
   absl::Status WriteFiles(std::chrono::seconds shrink_time, reports::CampaignReport* report) const;
   void Print(const reports::CampaignReport& report) const;
   int ExitCode(const reports::CampaignReport& report) const;
-  bool Passed(const reports::CampaignReport& report) const;
 
   const CampaignFlags& flags_;
   const Program program_;
@@ -58,6 +59,8 @@ class CampaignRunner {
   const std::string folder_;  // The output directory. If empty, no files are written.
   std::unique_ptr<ResultsFile> results_;
   std::optional<KnownFailures> known_;
+  std::vector<reports::StoredRun> stored_runs_;
+  bool failed_fast_ = false;  // Whether --fail-fast has stopped the campaign.
   uint64_t elapsed_ms_ = 0;
   // The counts of the runs that this process did itself, without those loaded by --resume.
   struct {

@@ -189,7 +189,8 @@ TEST(FailureWords, AnObjectIsFoundByItsWholeName) {
   EXPECT_EQ(Recorded("linearizability", "k1: no").object, 0u);
   EXPECT_EQ(Recorded("linearizability", "k10: no").object, 1u);
   EXPECT_EQ(Recorded("linearizability", "k100: no").object, kNoObject);
-  EXPECT_EQ(Recorded("linearizability", "of k10: no").object, kNoObject);
+  EXPECT_EQ(Recorded("linearizability", "of k10: no").object, 1u);
+  EXPECT_EQ(Recorded("linearizability", "of ak10: no").object, kNoObject);
 }
 
 TEST(FailureWords, AnEntryIsFoundBehindItsObject) {
@@ -197,10 +198,11 @@ TEST(FailureWords, AnEntryIsFoundBehindItsObject) {
   EXPECT_EQ(Recorded("replicas converge", "k10: entry 12 is odd").entry, EntryId());
 }
 
-TEST(FailureWords, ANodeIsFoundAtTheBeginning) {
+TEST(FailureWords, ANodeIsFoundByItsWholeName) {
   EXPECT_EQ(Recorded("all requests end", "n2 still counts 3 requests").node, n2);
   EXPECT_EQ(Recorded("storage recovers", "node 3: cannot open").node, n3);
-  EXPECT_EQ(Recorded("all requests end", "no answer of n2").node, NodeId());
+  EXPECT_EQ(Recorded("all requests end", "no answer of n2").node, n2);
+  EXPECT_EQ(Recorded("all requests end", "no answer of in2").node, NodeId());
   EXPECT_EQ(Recorded("all requests end", "n9 is not there").node, NodeId());
 }
 
@@ -234,6 +236,14 @@ TEST(FailureWords, WhatIsToldAfterTheFailureIsNotToBlame) {
   EXPECT_EQ(trace.failure->node, n2);
   EXPECT_EQ(trace.failure->entry, EntryId(4));
   EXPECT_THAT(trace.failure->told, HasSubstr("n2"));
+}
+
+TEST_F(Failures, AFailedCheckNamesItsNodeAndHasAStackOutsideItsMessage) {
+  const Trace trace = Find(BugNamed("kAdoptsNothing"), "check");
+  ASSERT_TRUE(trace.failure.has_value());
+  EXPECT_THAT(trace.failure->failure.what, StartsWith("n" + ToString(trace.failure->node) + "/s"));
+  EXPECT_THAT(trace.failure->failure.what, Not(HasSubstr("    in ")));
+  EXPECT_THAT(trace.failure->explanation, HasSubstr("    in ObjectLog::"));
 }
 
 // Production code that finds itself in the wrong does so on what it has just done.

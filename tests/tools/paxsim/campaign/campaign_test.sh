@@ -13,7 +13,7 @@ json.dump(report, sys.stdout, indent=1)' "$1/summary.json"
 }
 same() { diff <(results_of "$1") <(results_of "$2"); }
 
-printf 'phases { faults: "1s" grace: "500ms" calm: "200ms" }\nfaults { crashes { rate { every: "200ms" } } }\n' \
+printf 'phases { faults: "1s" grace: "500ms" calm: "200ms" }\nfaults { crashes { every: "200ms" } }\n' \
   >"$work/crashing.textproto"
 printf 'phases { faults: "1s" grace: "500ms" calm: "200ms" }\n' >"$work/calm.textproto"
 # Clients whose patience is shorter than any way: no operation ends, whatever the store does.
@@ -66,6 +66,20 @@ expect WhatWasThereBeforeIsKnown 1 'known: .*progress after healing' "${hopeless
 expect AndMayBeLetPass 0 'known: ' "${hopeless[@]}" --known "$work/earlier" --fail-on new
 expect ANewFailureIsNot 1 'new  : ' "${hopeless[@]}" --known "$work/whole" --fail-on new
 expect AMendedOneIsGone 0 'gone : ' campaign "$work/calm.textproto" --seeds 4 --canary 0 --known "$work/earlier"
+for shard in 1 2; do
+  expect "Shard${shard}ToleratesKnownFailures" 0 '^passed' "${hopeless[@]}" --known "$work/earlier" --fail-on new --shard $shard/2 --out "$work/later"
+done
+expect AMergeWithoutKnownFailuresIsRed 1 'stored failure.* happened again' merge "$work/later"
+holds AlsoInJUnit grep -q '<failure' "$work/later/junit.xml"
+expect AMergeToleratesThemToo 0 'No failure is new' merge "$work/later" --known "$work/earlier" --fail-on new
+holds AndJUnitSkipsThem grep -Eq 'failures="0" errors="0" skipped="[1-9]' "$work/later/junit.xml"
+calm=(campaign "$work/calm.textproto" --seeds 1 --canary 0)
+expect AStoredFailureMakesACampaignRed 1 '^failed: .* happened again' "${calm[@]}" --stored "$work/earlier"
+expect AndRunsBeforeTheSeeds 1 '^all +0 ' "${calm[@]}" --stored "$work/earlier" --fail-fast
+expect AMissingStoredFailureIsNamed 2 'none: cannot be read' "${calm[@]}" --stored "$work/none"
+expect FailFastStopsAtTheFirstFailure 1 '1 of 1 run failed' "${hopeless[@]}" --jobs 1 --fail-fast
+expect ButNotAtAKnownOne 0 '4 of 4 runs' "${hopeless[@]}" --jobs 1 --fail-fast --known "$work/earlier" --fail-on new
+expect OneBugHasFewSignatures 1 '^failed: [1-3][0-9] of 30 runs failed, in 1 scenario(, in 2 ways)?\.' campaign tests/data/many_signatures.textproto --bug ReadWithoutMajority --seeds 30 --canary 0 --rerun 0
 expect AFolderWithoutACampaignIsNamed 2 'summary.json: cannot be read' "${hopeless[@]}" --known "$work"
 
 # --- with another build

@@ -1,8 +1,9 @@
-#include "reports/store/dump/oracle_promises.h"
+#include "sim/store/oracles/names.h"
 
+#include <algorithm>
 #include <array>
 
-namespace paxosstore::reports {
+namespace paxosstore::sim {
 namespace {
 
 struct PromiseRow {
@@ -28,8 +29,15 @@ constexpr std::array kPromises = {
         "layout rules",
         "Every group of replicas has three to five nodes. Planned changes keep it in three zones "
         "and in its region, and give the nodes of a zone equal shares."},
-    PromiseRow{"latency bound",
-               "The share of all operations that the scenario names is answered within its time."},
+    PromiseRow{
+        "latency bound",
+        "The latencies and the gaps between answers stay within the bounds of the scenario."},
+    PromiseRow{"expected answer",
+               "An operation has one of the outcomes that the scenario expects."},
+    PromiseRow{"always",
+               "Each condition that the scenario's Lua program passes to always() is true."},
+    PromiseRow{"Lua runs",
+               "The scenario's Lua program raises no error and stays within its limits."},
     PromiseRow{
         "one value per ballot",
         "A ballot belongs to one proposer, which proposes one value with it. Equal ballots of an "
@@ -257,6 +265,13 @@ constexpr std::array kPromises = {
 
 }  // namespace
 
+std::vector<std::string> OracleNames() {
+  std::vector<std::string> names;
+  for (const PromiseRow& row : kPromises) names.emplace_back(row.oracle);
+  std::ranges::sort(names);
+  return names;
+}
+
 std::string_view PromiseOf(std::string_view oracle) {
   for (const PromiseRow& row : kPromises) {
     if (row.oracle == oracle) return row.promise;
@@ -264,4 +279,4 @@ std::string_view PromiseOf(std::string_view oracle) {
   return {};
 }
 
-}  // namespace paxosstore::reports
+}  // namespace paxosstore::sim

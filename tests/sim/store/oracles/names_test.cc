@@ -1,4 +1,4 @@
-#include "reports/store/dump/oracle_promises.h"
+#include "sim/store/oracles/names.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,10 +10,10 @@
 #include <sstream>
 #include <string>
 
-namespace paxosstore::reports {
+namespace paxosstore::sim {
 namespace {
 
-std::string Read(const std::filesystem::path& path) {
+std::string ReadSource(const std::filesystem::path& path) {
   std::stringstream text;
   text << std::ifstream(path).rdbuf();
   return text.str();
@@ -43,7 +43,7 @@ Oracles InTheSources() {
         path.starts_with("sim/test/") || path.starts_with("sim/examples/") ||
         path.starts_with("sim/properties/"))
       continue;
-    const std::string text = Read(entry.path());
+    const std::string text = ReadSource(entry.path());
     AddMatches(text, R"re(constexpr char k\w*Name\[\] = "([^"]+)")re", &oracles.names);
     AddMatches(text, R"re(constexpr char kSomethingAcknowledged\[\] = "([^"]+)")re",
                &oracles.names);
@@ -58,8 +58,7 @@ TEST(OraclePromises, NoOracleOfTheSimulatorIsMissing) {
   const Oracles oracles = InTheSources();
   EXPECT_GE(oracles.names.size(), 14);
   for (const std::string& oracle : oracles.names) {
-    EXPECT_NE(PromiseOf(oracle), "")
-        << oracle << ": add a row to reports/store/dump/oracle_promises.cc";
+    EXPECT_NE(PromiseOf(oracle), "") << oracle << ": add a row to sim/store/oracles/names.cc";
   }
 }
 
@@ -75,4 +74,4 @@ TEST(OraclePromises, AllNamesAreLiteralsOrConstantsOfThatForm) {
 TEST(OraclePromises, NobodyPromisesUnderAnUnknownName) { EXPECT_EQ(PromiseOf("no such"), ""); }
 
 }  // namespace
-}  // namespace paxosstore::reports
+}  // namespace paxosstore::sim

@@ -1,10 +1,10 @@
-// Lets Ctrl-C and SIGTERM end a run cleanly, so that the run leaves nothing behind.
-#ifndef PAXOSSTORE_SIM_STORE_REAL_INTERRUPTION_H_
-#define PAXOSSTORE_SIM_STORE_REAL_INTERRUPTION_H_
+// Lets Ctrl-C and SIGTERM end long work cleanly, while an InterruptionGuard exists.
+#ifndef PAXOSSTORE_SIM_OS_INTERRUPTION_H_
+#define PAXOSSTORE_SIM_OS_INTERRUPTION_H_
 
 #include <csignal>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::paxsim {
 
 namespace interruption {
 inline volatile std::sig_atomic_t signal_seen = 0;
@@ -30,6 +30,6 @@ class InterruptionGuard {
   const Handler interrupt_, terminate_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::paxsim
 
-#endif  // PAXOSSTORE_SIM_STORE_REAL_INTERRUPTION_H_
+#endif  // PAXOSSTORE_SIM_OS_INTERRUPTION_H_
