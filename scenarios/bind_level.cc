@@ -10,7 +10,7 @@ namespace {
 
 template <typename Io>
 void BindWholeNode(const Io& io, sim::NodeOptions* node) {
-  io.Number("threads", 0, 16, &node->threads);
+  io.Number("threads", 1, 16, &node->threads);
   io.Flag("host_names", &node->host_names);
   io.Flag("secret", &node->has_secret);
   io.Size("socket_buffer", 256, 16 << 20, &node->socket_buffer_bytes);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/strings/numbers.h"
+#include "core/wire/frame.h"
 #include "net/node/settings/shard_settings.h"
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
@@ -35,6 +36,8 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
     io.Number("old_data_format", storage::kOldestDataFormat, storage::kDataFormat,
               &world->old_data_format);
   }
+  if (Io::kReads || world->old_protocol > 0)
+    io.Number("old_protocol", kOldestProtocolVersion, kProtocolOfRows - 1, &world->old_protocol);
   if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);
   io.Check(world->parts == 0 || world->initial_members == 3 || initial_members >= 6, "parts",
            "need 3, 6, 9 or 12 `initial_members`");
@@ -180,6 +183,9 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Flag("patient", &workload->patient);
   io.Number("readers", 0, 1000, &workload->readers);
   io.Number("name_prefix", 0, 1000, &workload->name_prefix);
+  io.Number("home_nodes", 0, 12, &workload->home_nodes);
+  io.Time("wave_every", {}, Seconds(1), &workload->wave_every);
+  io.Number("pipeline_max", 2, 1000, &workload->pipeline_max);
   BindChance(io, "transactions", &workload->use.transactions);
   BindChance(io, "pipelines", &workload->use.pipelines);
   BindChance(io, "long_waits", &workload->use.long_waits);

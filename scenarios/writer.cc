@@ -24,6 +24,8 @@ Scenario ToMessage(sim::Scenario scenario) {
 
 bool SameScalar(const Message& a, const Message& b, const FieldDescriptor* field) {
   const Reflection& reflection = *a.GetReflection();
+  // The default of an absent field need not be zero or false.
+  if (!reflection.HasField(b, field)) return false;
   switch (field->cpp_type()) {
     case FieldDescriptor::CPPTYPE_STRING:
       return reflection.GetString(a, field) == reflection.GetString(b, field);
@@ -31,9 +33,8 @@ bool SameScalar(const Message& a, const Message& b, const FieldDescriptor* field
       return reflection.GetUInt32(a, field) == reflection.GetUInt32(b, field);
     case FieldDescriptor::CPPTYPE_UINT64:
       return reflection.GetUInt64(a, field) == reflection.GetUInt64(b, field);
-    case FieldDescriptor::CPPTYPE_BOOL:  // an absent flag may default to true
-      return reflection.HasField(b, field) &&
-             reflection.GetBool(a, field) == reflection.GetBool(b, field);
+    case FieldDescriptor::CPPTYPE_BOOL:
+      return reflection.GetBool(a, field) == reflection.GetBool(b, field);
     default:
       return false;
   }

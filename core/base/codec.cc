@@ -7,6 +7,18 @@
 #include "core/base/check.h"
 
 namespace paxosstore {
+namespace {
+
+// Times and ballots make long varints common, so they are encoded four bytes at a time.
+constexpr uint32_t kContinuationBits = 0x80808080;
+
+// Distributes the low 28 bits of `bits` over four bytes, seven bits to each.
+uint32_t Spread28Bits(uint32_t bits) {
+  bits = (bits & 0x3fff) | (bits << 2 & 0x3fff0000);
+  return bits + (bits & 0x3f803f80);
+}
+
+}  // namespace
 
 void PutFixed32(std::string& out, uint32_t value) {
   out.append(reinterpret_cast<const char*>(&value), sizeof(value));
@@ -46,8 +58,18 @@ Encoder::Encoder(std::string* out, size_t bytes_max) : out_(*out) {
 
 Encoder::~Encoder() {
   const auto size = static_cast<size_t>(at_ - out_.data());
-  CHECK_LE(size, out_.size());
-  out_.resize(size);
+  CHECK(size <= out_.size());
+  out_.erase(size);
+}
+
+void Encoder::LongVarint(uint64_t value) {
+  char* at = at_;
+  for (; value >> 28 != 0; value >>= 28, at += 4) {
+    StoreFixed32(Spread28Bits(static_cast<uint32_t>(value)) | kContinuationBits, at);
+  }
+  for (; value >= 0x80; value >>= 7) *at++ = static_cast<char>(value | 0x80);
+  *at++ = static_cast<char>(value);
+  at_ = at;
 }
 
 void Encoder::SetLongLength(char* length, char* content) {
@@ -60,11 +82,14 @@ void Encoder::SetLongLength(char* length, char* content) {
 }
 
 uint64_t Decoder::LongVarint() {
-  const size_t bytes_max = ok_ ? std::min(rest_.size(), kVarintBytesMax) : 0;
-  uint64_t value = 0;
-  for (size_t i = 0; i < bytes_max; ++i) {
+  if (!ok_) return 0;
+  uint64_t value = 1;
+#pragma GCC unroll 10
+  for (size_t i = 0; i < kVarintBytesMax; ++i) {
+    if (i == rest_.size()) break;
     const uint64_t byte = static_cast<uint8_t>(rest_[i]);
-    value |= (byte & 0x7f) << (7 * i);
+    // Subtracting one removes the continuation bit of the previous byte, or the initial value.
+    value += (byte - 1) << (7 * i);
     if (byte >= 0x80) continue;
     if (i > 0 && byte == 0) break;                    // overlong: each number has one encoding
     if (i == kVarintBytesMax - 1 && byte > 1) break;  // past 64 bits

@@ -43,10 +43,8 @@ class Encoder {
   Encoder& operator=(const Encoder&) = delete;
 
   void Varint(uint64_t value) {
-    char* at = at_;
-    for (; value >= 0x80; value >>= 7) *at++ = static_cast<char>(value | 0x80);
-    *at++ = static_cast<char>(value);
-    at_ = at;
+    if (value >= 0x80) return LongVarint(value);
+    *at_++ = static_cast<char>(value);
   }
   // Appends `bytes` without a length prefix.
   void Raw(std::string_view bytes) { at_ += bytes.copy(at_, bytes.size()); }
@@ -73,10 +71,11 @@ class Encoder {
     char* const length = at_;
     at_ += 4;
     write();
-    for (int i = 0; i < 4; ++i) length[i] = static_cast<char>((at_ - length - 4) >> (8 * i));
+    StoreFixed32(static_cast<uint32_t>(at_ - length - 4), length);
   }
 
  private:
+  void LongVarint(uint64_t value);
   void SetLongLength(char* length, char* content);
 
   std::string& out_;

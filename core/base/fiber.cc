@@ -62,13 +62,15 @@ class Fiber::StackSwitch {
 #elif defined(__SANITIZE_THREAD__)
   explicit StackSwitch(const char*) : inner_(__tsan_create_fiber(0)) {}
   ~StackSwitch() { __tsan_destroy_fiber(inner_); }
-  void Entering() {
+  // The sanitizer keeps a call stack for each fiber, so no function may be entered on one and
+  // return on another. Both switches are therefore inlined into Resume.
+  [[gnu::always_inline]] void Entering() {
     outer_ = __tsan_get_current_fiber();
     __tsan_switch_to_fiber(inner_, 0);
   }
   void Entered() {}
-  void Leaving(bool) { __tsan_switch_to_fiber(outer_, 0); }
-  void Left() {}
+  void Leaving(bool) {}
+  [[gnu::always_inline]] void Left() { __tsan_switch_to_fiber(outer_, 0); }
 
  private:
   void* inner_;

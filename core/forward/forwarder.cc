@@ -108,7 +108,7 @@ Forwarder::~Forwarder() {
   for (auto& [object, timer] : watches_) context_.executor->Cancel(timer.value_or(TimerId()));
 }
 
-void Forwarder::Submit(Request request, ResultFn done) {
+void Forwarder::Submit(Request&& request, ResultFn&& done) {
   ordering_.Add(std::move(request), std::move(done));
 }
 

@@ -70,7 +70,7 @@ class Forwarder final : public ShardService {
   Forwarder(const Forwarder&) = delete;
   Forwarder& operator=(const Forwarder&) = delete;
 
-  void Submit(Request request, ResultFn done) override;
+  void Submit(Request&& request, ResultFn&& done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
   // Refuses all current and future blocking requests (BLPOP and the like), for a clean shutdown. A

@@ -73,7 +73,7 @@ bool Router::ReplicaHasEarlier(const Request& request) const {
   return lifecycle_.shard() != nullptr && lifecycle_.shard()->HasEarlier(request);
 }
 
-void Router::Submit(Request request, ResultFn done) {
+void Router::Submit(Request&& request, ResultFn&& done) {
   DECISION_IF(forwarder_.has_value() || !ServesHere(request.object), request.object,
               "{} {} (serves the object: {}, earlier requests at its replica: {}, forwarded: {})",
               StaysHere(request) ? "keeps" : "will forward", request, ServesHere(request.object),
@@ -83,7 +83,7 @@ void Router::Submit(Request request, ResultFn done) {
   if (!MayWait(request)) return lifecycle_.shard()->Submit(std::move(request), std::move(done));
   waiters_.insert(request.waiter);
   lifecycle_.shard()->Submit(
-      request, [this, request, done = std::move(done)](Result result) mutable {
+      Request(request), [this, request, done = std::move(done)](Result result) mutable {
         const bool is_wanted = !waiters_.extract(request.waiter).empty();
         const bool moves = result.outcome == Outcome::kRefused &&
                            (stop_.begun() || !ServesHere(request.object)) &&

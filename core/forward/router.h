@@ -40,7 +40,7 @@ class Router final : public ShardService {
   // but receives only the messages that the router lets through to the replica.
   Network* network_of_replica() { return &of_replica_; }
 
-  void Submit(Request request, ResultFn done) override;
+  void Submit(Request&& request, ResultFn&& done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
 

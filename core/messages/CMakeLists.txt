@@ -1,3 +1,3 @@
 paxosstore_library(core_messages PLANTED
-  SOURCES message.cc request.cc
+  SOURCES bundle.cc message.cc request.cc
   LINK core_elements core_paxoslog core_model)

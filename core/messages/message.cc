@@ -50,6 +50,34 @@ std::string Show(const std::vector<ReadQuery>& queries) {
 std::string Show(const ReadBundle& m) { return "read? " + Show(m.queries); }
 std::string Show(const UnchangedBundle& m) { return "read! unchanged: " + Show(m.queries); }
 
+std::string Show(const Bitmap& m) {
+  std::string text = m.kind == Bitmap::Kind::kVoted    ? "voted"
+                     : m.kind == Bitmap::Kind::kChosen ? "chosen"
+                                                       : "current";
+  text += " in bundle " + std::to_string(m.number) + ":";
+  ForEachItem(m.items, [&](size_t i) { text += " " + std::to_string(i); });
+  return m.items == 0 ? text + " none" : text;
+}
+
+std::string Show(const Bundle& m) {
+  std::string text = "bundle " + std::to_string(m.number) +
+                     (m.reads() ? " of reads:" : " of accepts at " + ToString(m.ballot) + ":");
+  std::vector<BundleItem> items;
+  if (!ParseItems(m, &items)) return text + " malformed";
+  for (const BundleItem& item : items) {
+    text += " " + std::string(item.object) + "[" +
+            ToString(m.reads() ? item.chosen : item.chosen.Next()) + "]";
+  }
+  return text;
+}
+
+std::string Show(const RowMessage& m) {
+  std::string text;
+  for (const Bitmap& bitmap : m.bitmaps) text += (text.empty() ? "" : "; ") + Show(bitmap);
+  if (m.bundle.has_value()) text += (text.empty() ? "" : "; ") + Show(*m.bundle);
+  return text;
+}
+
 std::string Show(const VersionDigest& m) {
   return "versions (" + m.after + ", " + m.upto + "] " + std::to_string(m.items.size()) +
          " objects";
@@ -138,6 +166,27 @@ std::string Show(const Heartbeat& m) {
   return m.first ? text + ", first" : text;
 }
 
+std::vector<Message> SplitRows(const RowMessage& rows) {
+  std::vector<Message> singles;
+  std::vector<BundleItem> items;
+  for (const Bitmap& bitmap : rows.bitmaps) {
+    if (!ParseItems(bitmap.about, &items)) continue;
+    ForEachItem(bitmap.items & FirstItems(items.size()), [&](size_t i) {
+      singles.push_back(MessageOfBit(bitmap.kind, bitmap.about, items[i]));
+    });
+  }
+  if (!rows.bundle.has_value() || !ParseItems(*rows.bundle, &items)) return singles;
+  if (rows.bundle->reads() && items.size() > 1) {
+    ReadBundle reads;
+    for (const BundleItem& item : items)
+      reads.queries.push_back(std::get<ReadQuery>(MessageOfItem(*rows.bundle, item).body));
+    singles.emplace_back(std::move(reads));
+  } else {
+    for (const BundleItem& item : items) singles.push_back(MessageOfItem(*rows.bundle, item));
+  }
+  return singles;
+}
+
 }  // namespace
 
 const std::string* ObjectOf(const Message& message) {
@@ -156,18 +205,48 @@ std::string ToString(const Message& message) {
   return text + " (configuration " + ToString(message.configuration) + ")";
 }
 
+Message MessageOfItem(const Bundle& bundle, const BundleItem& item) {
+  if (bundle.reads())
+    return Message(ReadQuery{std::string(item.object), bundle.number, item.chosen});
+  PaxosMessage request;
+  request.object = item.object;
+  request.entry = item.chosen.Next();
+  request.accept_request = {bundle.ballot, bundle.ballot, CopyValue(item.value)};
+  if (!item.chosen_at.IsNone()) request.chosen = {item.chosen, item.chosen_at, nullptr};
+  return Message(std::move(request));
+}
+
+Message MessageOfBit(Bitmap::Kind kind, const Bundle& bundle, const BundleItem& item) {
+  if (kind == Bitmap::Kind::kCurrent)
+    return Message(Unchanged({std::string(item.object), bundle.number, item.chosen}));
+  PaxosMessage message;
+  message.object = item.object;
+  if (kind == Bitmap::Kind::kChosen) {
+    message.chosen = {item.chosen.Next(), bundle.ballot, nullptr};
+  } else {
+    message.entry = item.chosen.Next();
+    message.state = {bundle.ballot, bundle.ballot, nullptr};
+  }
+  return Message(std::move(message));
+}
+
 bool IsBundle(const Message& message) {
   return std::holds_alternative<ReadBundle>(message.body) ||
-         std::holds_alternative<UnchangedBundle>(message.body);
+         std::holds_alternative<UnchangedBundle>(message.body) ||
+         std::holds_alternative<RowMessage>(message.body);
 }
 
 std::vector<Message> Unbundle(const Message& bundle) {
-  const auto* asked = std::get_if<ReadBundle>(&bundle.body);
   std::vector<Message> singles;
-  for (const ReadQuery& query :
-       asked != nullptr ? asked->queries : std::get<UnchangedBundle>(bundle.body).queries) {
-    Message& single = singles.emplace_back(query);
-    if (asked == nullptr) single.body = Unchanged(query);
+  if (const auto* rows = std::get_if<RowMessage>(&bundle.body)) {
+    singles = SplitRows(*rows);
+  } else if (const auto* asked = std::get_if<ReadBundle>(&bundle.body)) {
+    for (const ReadQuery& query : asked->queries) singles.emplace_back(query);
+  } else {
+    for (const ReadQuery& query : std::get<UnchangedBundle>(bundle.body).queries)
+      singles.emplace_back(Unchanged(query));
+  }
+  for (Message& single : singles) {
     single.generation = bundle.generation;
     single.configuration = bundle.configuration;
   }

@@ -10,6 +10,7 @@
 
 #include "core/base/ids.h"
 #include "core/elements/storage_engine.h"
+#include "core/messages/bundle.h"
 #include "core/messages/request.h"
 #include "core/paxos/paxos_message.h"
 #include "core/paxoslog/configuration.h"
@@ -343,7 +344,7 @@ struct Message final : Payload {
   std::variant<PaxosMessage, ReadQuery, ReadReply, VersionDigest, ListQuery, ListReply,
                ElementsQuery, ElementsReply, RejoinQuery, RejoinReply, CompareQuery, CompareReply,
                Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice, ReadBundle,
-               UnchangedBundle>
+               UnchangedBundle, RowMessage>
       body;
   // The objects to which this message does not apply. Used only in a message about a slot's default
   // object, whose state stands for all objects of the slot without a stored record; it lists those
@@ -362,9 +363,15 @@ const std::string* ObjectOf(const Message& message);
 // Returns a one-line description for traces and test failures.
 std::string ToString(const Message& message);
 
+// These return the message of the general protocol for which an item of `bundle` stands, and the
+// one for which its bit in a bitmap of this kind stands.
+Message MessageOfItem(const Bundle& bundle, const BundleItem& item);
+Message MessageOfBit(Bitmap::Kind kind, const Bundle& bundle, const BundleItem& item);
+
 bool IsBundle(const Message& message);
-// Splits a batch of read queries or replies (ReadBundle, UnchangedBundle) into one message per
-// object, for a receiver whose binary does not support such batches.
+// Splits a ReadBundle, an UnchangedBundle or a RowMessage into one message for each item and each
+// set bit, for a receiver whose binary does not support it. A bitmap without `about` is left out.
+// Several reads of a RowMessage become one ReadBundle, which the oldest receivers need split again.
 std::vector<Message> Unbundle(const Message& bundle);
 
 }  // namespace paxosstore

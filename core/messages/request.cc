@@ -1,6 +1,7 @@
 #include "core/messages/request.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/model/command_table.h"
 
@@ -21,6 +22,31 @@ uint64_t BytesOf(const Request& request) {
 bool MayWait(const Request& request) {
   return request.waiter != 0 && request.commands.size() == 1 &&
          request.commands[0].WaitMs().has_value();
+}
+
+void MoveAndRecycle(Request& from, Request& to) {
+  // The binding stops compiling when Request gets another field.
+  auto& [object, commands, id, waiter, connection, unchanged, forward_id] = from;
+  to.object.swap(object);
+  to.commands.swap(commands);
+  to.id = id;
+  to.waiter = waiter;
+  to.connection = connection;
+  to.unchanged = std::move(unchanged);
+  to.forward_id = forward_id;
+}
+
+void ReleaseLargeBuffers(Request& request) {
+  constexpr size_t kKeptBytesMax = 1 << 10;
+  size_t bytes = request.object.capacity();
+  for (const model::Command& command : request.commands) {
+    bytes += command.args.capacity() * sizeof(std::string);
+    for (const std::string& arg : command.args) bytes += arg.capacity();
+  }
+  if (bytes <= kKeptBytesMax && request.commands.capacity() <= 1 && request.unchanged.empty())
+    return;
+  // Assigning an empty request would keep the capacity of the object's name.
+  const Request released = std::move(request);
 }
 
 std::string_view ToString(Outcome outcome) {

@@ -84,6 +84,12 @@ uint64_t BytesOf(const Request& request);
 // Returns whether the request is a single blocking command that is allowed to wait.
 bool MayWait(const Request& request);
 
+// Moves `from` into `to`, and gives `from` the old object name and commands of `to`. A caller that
+// overwrites these with its next request needs no allocation.
+void MoveAndRecycle(Request& from, Request& to);
+// Prepares a finished request for reuse. It keeps its buffers only if it is one small command.
+void ReleaseLargeBuffers(Request& request);
+
 enum class Outcome : uint8_t {
   // The request succeeded. A write is chosen and durable at a majority. A read is linearizable as
   // of some moment after the request arrived.

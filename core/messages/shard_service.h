@@ -14,9 +14,10 @@ namespace paxosstore {
 class ShardService {
  public:
   virtual ~ShardService() = default;
-  // Executes `request` and passes its result to `done`, never inside this call.
-  // REQUIRES: request.object belongs to this shard.
-  virtual void Submit(Request request, ResultFn done) = 0;
+  // Executes `request` and passes its result to `done`, never inside this call. Afterwards
+  // `request` may hold the buffers of an earlier request, which the caller can reuse
+  // (MoveAndRecycle). REQUIRES: request.object belongs to this shard.
+  virtual void Submit(Request&& request, ResultFn&& done) = 0;
   // Cancels the blocked request (such as BLPOP) whose Request::waiter id is `waiter`. It ends with
   // an error if `with_error` is true, and otherwise as if it had timed out. Returns false if no
   // such request is waiting.

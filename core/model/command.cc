@@ -1,5 +1,6 @@
 #include "core/model/command.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "absl/strings/ascii.h"
@@ -17,6 +18,10 @@
 namespace paxosstore::model {
 
 namespace {
+
+bool HasOneKey(const CommandSpec& spec) {
+  return spec.first_key == 1 && spec.last_key == 1 && spec.key_count == 0;
+}
 
 // Returns the number of keys at the fixed positions that the command table specifies.
 size_t FixedKeys(const Command& command) {
@@ -82,9 +87,12 @@ bool HasGoodEnds(const Command& command) {
 
 }  // namespace
 
-size_t Command::KeyCount() const { return FixedKeys(*this) + CountedKeys(*this).size(); }
+size_t Command::KeyCount() const {
+  return HasOneKey(*spec) ? 1 : FixedKeys(*this) + CountedKeys(*this).size();
+}
 
 std::string_view Command::Key(size_t index) const {
+  if (HasOneKey(*spec) && !args.empty()) return args[0];
   const size_t fixed = FixedKeys(*this);
   if (index >= fixed) return CountedKeys(*this)[index - fixed];
   const size_t position =
@@ -115,6 +123,12 @@ std::optional<int64_t> Command::WaitMs() const {
 }
 
 std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
+  Command command;
+  if (std::optional<Reply> reply = ParseCommandInto(argv, command)) return *std::move(reply);
+  return command;
+}
+
+std::optional<Reply> ParseCommandInto(std::span<std::string> argv, Command& command) {
   CHECK(!argv.empty());
   const CommandSpec* spec = FindCommand(argv[0]);
   if (spec == nullptr) return UnknownCommandError(argv);
@@ -122,9 +136,11 @@ std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
       !spec->help.empty() && argv.size() > 1 && EqualsIgnoreCase(argv[1], "help");
   if (asks_help) return HelpOf(*spec, argv.size());
   if (!ArityFits(*spec, argv.size())) return WrongArityError(spec->name);
-  argv.erase(argv.begin());
-  Command command{spec, std::move(argv)};
-  if (command.KeyCount() > 0) return command;
+  command.spec = spec;
+  command.seed = 0;
+  command.args.resize(argv.size() - 1);
+  std::ranges::swap_ranges(command.args, argv.subspan(1));
+  if (command.KeyCount() > 0) return std::nullopt;
   // The command has no keys, so its reply does not depend on any state. Evaluate it on an empty
   // state to get the reply, which is usually an error.
   ObjectState none;
@@ -134,9 +150,10 @@ std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv) {
 
 std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
   CHECK(!argv.empty());
-  for (const CommandSpec* own :
-       {LookAt("").spec, ListKeys("", "", 0).spec, ClearObject("").spec, FieldsFrom("", "").spec,
-        LevelsOf({}).spec, DumpObject("", 0, 0).spec}) {
+  static const CommandSpec* const kInternal[] = {LookAt("").spec,      ListKeys("", "", 0).spec,
+                                                 ClearObject("").spec, FieldsFrom("", "").spec,
+                                                 LevelsOf({}).spec,    DumpObject("", 0, 0).spec};
+  for (const CommandSpec* own : kInternal) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);
     return Command{own, {argv.begin() + 1, argv.end()}};

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -49,6 +50,9 @@ struct Command {
 // Returns the command, or Redis's error reply for an unknown command or a wrong number of arguments
 // or keys. REQUIRES: `argv` is not empty.
 std::variant<Command, Reply> ParseCommand(std::vector<std::string> argv);
+// Parses like ParseCommand, but overwrites `command` and returns nullopt on success. The arguments
+// are swapped with the old ones of `command`, so both sides can reuse their buffers.
+std::optional<Reply> ParseCommandInto(std::span<std::string> argv, Command& command);
 
 // Like ParseCommand, for a request that another node has forwarded. It also accepts the internal
 // commands that clients cannot send (LookAt and the like).

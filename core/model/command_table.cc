@@ -1,12 +1,10 @@
 #include "core/model/command_table.h"
 
 #include <algorithm>
-#include <string>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
-#include "absl/strings/ascii.h"
 #include "core/model/commands/families.h"
+#include "core/model/name_map.h"
 
 namespace paxosstore::model {
 namespace {
@@ -45,9 +43,8 @@ constexpr std::span<const CommandSpec> (*kFamilies[])() = {Bitfields,
                                                            TableWrites};
 
 struct Sorted {
-  std::vector<CommandSpec> rows;                                 // in name order
-  absl::flat_hash_map<std::string, const CommandSpec*> by_name;  // looked up, never iterated
-  size_t longest_name = 0;
+  std::vector<CommandSpec> rows;  // in name order
+  NameMap<CommandSpec> by_name;
 };
 
 const Sorted& AllSorted() {
@@ -58,10 +55,7 @@ const Sorted& AllSorted() {
       built->rows.insert(built->rows.end(), rows.begin(), rows.end());
     }
     std::ranges::sort(built->rows, {}, &CommandSpec::name);
-    for (const CommandSpec& spec : built->rows) {
-      built->by_name.emplace(spec.name, &spec);
-      built->longest_name = std::max(built->longest_name, spec.name.size());
-    }
+    for (const CommandSpec& spec : built->rows) built->by_name.Add(spec);
     return built;
   }();
   return *table;
@@ -93,15 +87,7 @@ std::string_view ToString(CommandGroup group) {
   return "";
 }
 
-const CommandSpec* FindCommand(std::string_view name) {
-  const Sorted& table = AllSorted();
-  // A client may send a name of any length: do not read all of it.
-  if (name.size() > table.longest_name) return nullptr;
-  std::string lower(name);
-  absl::AsciiStrToLower(&lower);
-  const auto found = table.by_name.find(lower);
-  return found == table.by_name.end() ? nullptr : found->second;
-}
+const CommandSpec* FindCommand(std::string_view name) { return AllSorted().by_name.Find(name); }
 
 std::span<const CommandSpec> AllCommands() { return AllSorted().rows; }
 

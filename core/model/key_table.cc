@@ -47,11 +47,6 @@ std::optional<KeyEntry> Decoded(std::string_view key, std::string_view bytes,
 
 }  // namespace
 
-KeyTable::KeyTable(ObjectState& state, ElementOverlay& elements)
-    : state_(state), elements_(elements), in_elements_(state.stored.count > 0) {}
-
-KeyTable::~KeyTable() { StoreAll(); }
-
 KeyTable::Seen& KeyTable::Look(std::string_view key) {
   if (const auto it = seen_.find(key); it != seen_.end()) return it->second;
   Seen& seen = seen_[std::string(key)];
@@ -65,26 +60,14 @@ KeyTable::Seen& KeyTable::Look(std::string_view key) {
   return seen;
 }
 
-const KeyEntry* KeyTable::Find(std::string_view key) {
-  if (in_elements_) {
-    const Seen& seen = Look(key);
-    return seen.exists ? &seen.entry : nullptr;
-  }
-  return FindForChange(key);
-}
-
-KeyEntry* KeyTable::FindForChange(std::string_view key) {
-  if (in_elements_) {
-    Seen& seen = Look(key);
-    seen.changed |= seen.exists;
-    return seen.exists ? &seen.entry : nullptr;
-  }
-  const auto it = state_.keys.find(key);
-  return it == state_.keys.end() ? nullptr : &it->second;
+KeyEntry* KeyTable::FindInElements(std::string_view key, bool for_change) {
+  Seen& seen = Look(key);
+  seen.changed |= for_change && seen.exists;
+  return seen.exists ? &seen.entry : nullptr;
 }
 
 KeyEntry& KeyTable::Add(std::string_view key) {
-  if (!in_elements_) return state_.keys.emplace(std::string(key), KeyEntry{}).first->second;
+  if (!in_elements_) return state_.keys.Add(key);
   Seen& seen = Look(key);
   seen.entry = KeyEntry{};
   seen.exists = seen.changed = true;

@@ -25,17 +25,24 @@ namespace paxosstore::model {
 class KeyTable {
  public:
   // Opens the keys of the object that consists of `state` and `elements`. Both must outlive this.
-  KeyTable(ObjectState& state, ElementOverlay& elements);
+  KeyTable(ObjectState& state, ElementOverlay& elements)
+      : state_(state), elements_(elements), in_elements_(state.stored.count > 0) {}
   KeyTable(const KeyTable&) = delete;
   KeyTable& operator=(const KeyTable&) = delete;
   // Writes the cached changes of keys back to the object's state and elements.
-  ~KeyTable();
+  ~KeyTable() {
+    if (in_elements_) StoreAll();
+  }
 
   // Returns the key's entry, or null if there is no such key. The result is valid until a key is
   // added or erased.
-  const KeyEntry* Find(std::string_view key);
+  const KeyEntry* Find(std::string_view key) {
+    return in_elements_ ? FindInElements(key, /*for_change=*/false) : state_.keys.Find(key);
+  }
   // Like Find, but the caller may modify the entry.
-  KeyEntry* FindForChange(std::string_view key);
+  KeyEntry* FindForChange(std::string_view key) {
+    return in_elements_ ? FindInElements(key, /*for_change=*/true) : state_.keys.Find(key);
+  }
   // Adds `key` and returns its new, empty entry. REQUIRES: the key does not exist.
   KeyEntry& Add(std::string_view key);
   // Removes the entry of `key`. REQUIRES: the key exists.
@@ -66,6 +73,7 @@ class KeyTable {
   };
 
   Seen& Look(std::string_view key);
+  KeyEntry* FindInElements(std::string_view key, bool for_change);
   void Store(const std::string& key, Seen& seen);
   void StoreAll();
 

@@ -91,9 +91,10 @@ void Keyspace::DropElements(const KeyEntry& entry) {
 }
 
 KeyEntry* Keyspace::FindForChange(std::string_view key) {
-  if (Live(key) == nullptr) return nullptr;
+  KeyEntry* const entry = table_.FindForChange(key);
+  if (entry == nullptr) return nullptr;
   changed_ = true;
-  return table_.FindForChange(key);
+  return HasExpired(*entry, state_) && Live(key) == nullptr ? nullptr : entry;
 }
 
 KeyEntry& Keyspace::Fresh(std::string_view key) {

@@ -45,9 +45,8 @@ constexpr uint64_t kScriptTimeFollows = 5;
 // The greatest collection id. It is unreachable in practice, and adding one does not overflow.
 constexpr uint64_t kCollectionMax = uint64_t{1} << 62;
 
-absl::Status Malformed(const char* what) {
-  return absl::InvalidArgumentError(absl::string_view(what));
-}
+// Returns whether `state` is that of a new object, which is encoded as the empty string.
+bool IsEmpty(const ObjectState& state) { return state.keys.empty() && state == ObjectState{}; }
 
 uint64_t FormatOf(const ObjectState& state) {
   if (state.stored.count > 0) return kKeysAreElements;
@@ -158,13 +157,9 @@ void Put(Encoder& out, const ObjectState& state) {
 }
 
 template <typename T>
-std::string EncodeExactly(const T& what) {
-  std::string bytes;
-  {
-    Encoder out(&bytes, EncodedBytes(what));
-    Put(out, what);
-  }
-  return bytes;
+void Append(const T& what, std::string* bytes) {
+  Encoder out(bytes, EncodedBytes(what));
+  Put(out, what);
 }
 
 // Returns whether each collection has a unique id in the range assigned so far.
@@ -193,17 +188,33 @@ bool DecodeStoredKeys(Decoder& in, StoredKeys& stored) {
 // Returns false if an entry is malformed or the keys are not in ascending order.
 bool DecodeKeys(Decoder& in, KeyEntries& keys) {
   const uint64_t count = in.Varint();
+  std::string_view previous;
   for (uint64_t i = 0; i < count; ++i) {
-    std::pair<std::string, KeyEntry> key(in.Bytes(), KeyEntry());
-    if (!DecodeEntry(in, key.second)) return false;
-    const bool in_order = keys.empty() || keys.rbegin()->first < key.first;
-    if (!in_order) return false;
-    keys.insert(keys.end(), std::move(key));
+    const std::string_view key = in.Bytes();
+    if ((i > 0 && key <= previous) || !DecodeEntry(in, keys.Add(key))) return false;
+    previous = key;
   }
   return true;
 }
 
 }  // namespace
+
+KeyEntry& KeyEntries::Add(std::string_view key) {
+  if (spare_.node.empty()) return emplace_hint(end(), key, KeyEntry{})->second;
+  spare_.node.key() = key;
+  return insert(end(), std::move(spare_.node))->second;
+}
+
+void KeyEntries::ClearForReuse() {
+  if (empty()) return;
+  spare_.node = extract(begin());
+  clear();
+  auto& [value, expires_at_ms, type, collection, elements] = spare_.node.mapped();
+  value.clear();
+  expires_at_ms = 0;
+  type = KeyType::kString;
+  collection = elements = 0;
+}
 
 std::string_view ToString(KeyType type) {
   switch (type) {
@@ -245,11 +256,22 @@ StoredKeys CountKeys(const ObjectState& state) {
   return keys;
 }
 
-std::string Encode(const ObjectState& state) {
-  return state == ObjectState{} ? std::string() : EncodeExactly(state);
+void Encode(const ObjectState& state, std::string* out) {
+  out->clear();
+  if (!IsEmpty(state)) Append(state, out);
 }
 
-std::string Encode(const KeyEntry& entry) { return EncodeExactly(entry); }
+std::string Encode(const ObjectState& state) {
+  std::string bytes;
+  Encode(state, &bytes);
+  return bytes;
+}
+
+std::string Encode(const KeyEntry& entry) {
+  std::string bytes;
+  Append(entry, &bytes);
+  return bytes;
+}
 
 std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes) {
   Decoder in(bytes);
@@ -263,31 +285,33 @@ uint32_t DataFormatOf(std::string_view bytes) {
   return format == kScriptTimeFollows ? kDataFormatOfScriptTime : 0;
 }
 
-absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes) {
-  ObjectState state;
-  if (bytes.empty()) return state;
+[[gnu::flatten]] bool DecodeObjectState(std::string_view bytes, ObjectState* state) {
+  state->keys.ClearForReuse();
+  state->stored = {};
+  state->last_collection = 0;
+  state->stamp_ms = state->script_time_us = state->margin_ms = 0;
+  if (bytes.empty()) return true;
   Decoder in(bytes);
   uint64_t format = in.Varint();
   if (format == kScriptTimeFollows) {
-    state.script_time_us = static_cast<int64_t>(in.Varint());
+    state->script_time_us = static_cast<int64_t>(in.Varint());
+    if (state->script_time_us == 0) return false;
     format = in.Varint();
   }
-  if (format < kStringsOnly || format > kKeysAreElements) {
-    return Malformed("object state: unknown format");
-  }
-  state.stamp_ms = static_cast<int64_t>(in.Varint());
-  if (format != kStringsOnly) state.last_collection = in.Varint();
-  const bool sound =
-      format == kKeysAreElements ? DecodeStoredKeys(in, state.stored) : DecodeKeys(in, state.keys);
-  if (!sound) return Malformed("object state: malformed keys");
-  if (!in.Finished()) return Malformed("object state: bytes after its end");
-  if (!IdsAreSound(state)) return Malformed("object state: unsound collection ids");
-  // Reject non-canonical encodings, such as overlong varints or an empty state that is not the
-  // empty string. Equal states must have equal bytes, because their digests are compared.
-  if (EncodedBytes(state) != bytes.size() || state == ObjectState{} || FormatOf(state) != format) {
-    return Malformed("object state: not the canonical bytes");
-  }
-  return state;
+  state->stamp_ms = static_cast<int64_t>(in.Varint());
+  if (format != kStringsOnly) state->last_collection = in.Varint();
+  const bool sound = format == kKeysAreElements ? DecodeStoredKeys(in, state->stored)
+                                                : DecodeKeys(in, state->keys);
+  if (!sound || !in.Finished() || !IdsAreSound(*state)) return false;
+  // Equal states must have equal bytes, because their digests are compared. So only the format that
+  // Encode would choose is valid, and the empty state has to be the empty string.
+  return FormatOf(*state) == format && !IsEmpty(*state);
+}
+
+absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes) {
+  ObjectState state;
+  if (DecodeObjectState(bytes, &state)) return state;
+  return absl::InvalidArgumentError("object state: malformed encoding");
 }
 
 }  // namespace paxosstore::model

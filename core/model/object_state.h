@@ -15,11 +15,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "absl/container/btree_map.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 
@@ -61,7 +61,31 @@ inline constexpr int64_t kNoTime = -1;
 
 // Maps the keys that are kept directly in an ObjectState to their entries. There is usually only
 // one, but a script may put very many into a new object before they are moved to elements.
-using KeyEntries = absl::btree_map<std::string, KeyEntry, std::less<>>;
+class KeyEntries : public std::map<std::string, KeyEntry, std::less<>> {
+ public:
+  using map::map;
+
+  // Returns the entry of `key`, or null if there is no such key.
+  KeyEntry* Find(std::string_view key) {
+    if (size() == 1) return begin()->first == key ? &begin()->second : nullptr;
+    const auto it = find(key);
+    return it == end() ? nullptr : &it->second;
+  }
+  // Adds `key` and returns its new, empty entry. REQUIRES: the key does not exist.
+  KeyEntry& Add(std::string_view key);
+  // Removes all keys, and keeps the memory of one key and its value for the next call of Add.
+  void ClearForReuse();
+
+ private:
+  // The memory that ClearForReuse has kept. A copy of the map does not get it.
+  struct Spare {
+    Spare() = default;
+    Spare(const Spare&) noexcept {}
+    Spare& operator=(const Spare&) noexcept { return *this; }
+    node_type node;
+  };
+  Spare spare_;
+};
 
 // Counts of an object's keys and their expiry times. ObjectState keeps this summary for keys that
 // are stored separately, as elements.
@@ -108,6 +132,8 @@ StoredKeys CountKeys(const ObjectState& state);
 // The empty state (no keys, time 0, never a collection) is the empty string.
 std::string Encode(const ObjectState& state);
 std::string Encode(const KeyEntry& entry);
+// Replaces `*out` by the encoding of `state`, reusing the string's memory.
+void Encode(const ObjectState& state, std::string* out);
 // Parses an encoded KeyEntry. Returns nullopt if `bytes` is not exactly one encoded entry.
 std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes);
 // Returns the data format (storage/FORMAT.md) that a node must support before it receives this
@@ -115,6 +141,9 @@ std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes);
 uint32_t DataFormatOf(std::string_view bytes);
 // Parses the output of Encode. Returns InvalidArgument if `bytes` is not exactly one encoded state.
 absl::StatusOr<ObjectState> DecodeObjectState(std::string_view bytes);
+// Replaces all of `*state`, including `margin_ms`, by the decoded `bytes`. It reuses the memory of
+// one key and its value. Returns false if `bytes` is malformed; `*state` is then unspecified.
+[[nodiscard]] bool DecodeObjectState(std::string_view bytes, ObjectState* state);
 
 }  // namespace paxosstore::model
 

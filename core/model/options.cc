@@ -79,6 +79,7 @@ std::optional<StringOptions> Parse(const std::vector<std::string>& args, size_t 
 }  // namespace
 
 std::optional<StringOptions> ParseSetOptions(const std::vector<std::string>& args, size_t from) {
+  if (from == args.size()) return StringOptions();
   return Parse(args, from, TakeSetOption);
 }
 

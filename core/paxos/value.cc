@@ -10,8 +10,6 @@ namespace {
 // In the place of Value::Elements, this number announces Value::skip_to.
 constexpr uint64_t kSkipFollows = 3;
 
-absl::Status Malformed() { return absl::InvalidArgumentError("value: malformed encoding"); }
-
 bool DecodeExpiry(Decoder& in, Value::Expiry* expiry) {
   const uint64_t keys = in.Varint();
   const uint64_t first_s = in.Varint();
@@ -54,31 +52,40 @@ void EncodeValue(const Value& value, Encoder& out) {
   out.Varint(value.expiry.first_s);
 }
 
-absl::StatusOr<ValuePtr> DecodeValue(std::string_view bytes) {
+[[gnu::flatten]] bool ParseValue(std::string_view bytes, ValueView* view) {
   Decoder in(bytes);
-  auto value = std::make_shared<Value>();
-  uint64_t proposer = in.Varint();
-  value->id.proposer = NodeId(static_cast<uint32_t>(proposer));
-  value->id.incarnation = Incarnation(in.Varint());
-  value->id.number = in.Varint();
-  uint64_t live_keys = in.Varint();
-  value->live_keys = static_cast<uint32_t>(live_keys);
-  value->window = in.Bytes();
-  value->payload = in.Bytes();
-  const bool has_more = in.ok() && !in.rest().empty();
-  const uint64_t elements = has_more ? in.Varint() : 0;
+  view->encoded = bytes;
+  view->id = {NodeId(in.Varint32()), Incarnation(in.Varint()), in.Varint()};
+  view->live_keys = in.Varint32();
+  view->expiry = {};
+  view->window = in.Bytes();
+  view->payload = in.Bytes();
+  view->elements = Value::Elements::kNone;
+  view->effects = {};
+  view->skip_to = EntryId();
+  if (in.rest().empty()) return in.ok();
+  const uint64_t elements = in.Varint();
   if (elements == kSkipFollows) {
-    value->skip_to = EntryId(in.Varint());
-    if (!value->skips() || live_keys != 0) return Malformed();
-  } else if (has_more) {
-    value->effects = in.Bytes();
-    const bool expires = in.ok() && !in.rest().empty();
-    if (elements > 2 || (elements == 0 && !(expires && value->effects.empty()))) return Malformed();
-    value->elements = static_cast<Value::Elements>(elements);
-    if (expires && !DecodeExpiry(in, &value->expiry)) return Malformed();
+    view->skip_to = EntryId(in.Varint());
+    return view->skip_to != EntryId() && view->live_keys == 0 && in.Finished();
   }
-  if (!in.Finished() || proposer > UINT32_MAX || live_keys > UINT32_MAX) return Malformed();
-  return ValuePtr(std::move(value));
+  view->effects = in.Bytes();
+  const bool expires = in.ok() && !in.rest().empty();
+  if (elements > 2 || (elements == 0 && !(expires && view->effects.empty()))) return false;
+  view->elements = static_cast<Value::Elements>(elements);
+  return (!expires || DecodeExpiry(in, &view->expiry)) && in.Finished();
+}
+
+ValuePtr CopyValue(const ValueView& view) {
+  return std::make_shared<const Value>(
+      Value{view.id, view.live_keys, view.expiry, std::string(view.window),
+            std::string(view.payload), view.elements, std::string(view.effects), view.skip_to});
+}
+
+absl::StatusOr<ValuePtr> DecodeValue(std::string_view bytes) {
+  ValueView view;
+  if (!ParseValue(bytes, &view)) return absl::InvalidArgumentError("value: malformed encoding");
+  return CopyValue(view);
 }
 
 }  // namespace paxosstore

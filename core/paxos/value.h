@@ -82,6 +82,24 @@ inline constexpr size_t kValueNumbersMax = 10 * kVarintBytesMax;
 // InvalidArgument if `bytes` is not exactly one encoded value.
 absl::StatusOr<ValuePtr> DecodeValue(std::string_view bytes);
 
+// The fields of an encoded value, without copies of its strings. They mean the same as in Value.
+struct ValueView {
+  std::string_view encoded;  // All bytes of the value. The other strings are parts of it.
+  ProposalId id;
+  uint32_t live_keys = 0;
+  Value::Expiry expiry;
+  std::string_view window, payload;
+  Value::Elements elements = Value::Elements::kNone;
+  std::string_view effects;
+  EntryId skip_to;
+
+  // Whether the value is the whole state of its object: it has no elements, and is no skip value.
+  bool IsPlain() const { return elements == Value::Elements::kNone && skip_to == EntryId(); }
+};
+// Replaces `*view`. Returns false if `bytes` is not exactly one encoded value.
+[[nodiscard]] bool ParseValue(std::string_view bytes, ValueView* view);
+ValuePtr CopyValue(const ValueView& view);
+
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_CORE_PAXOS_VALUE_H_

@@ -21,6 +21,7 @@
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
 #include "core/paxoslog/generations.h"
+#include "core/paxoslog/row.h"
 #include "core/paxoslog/stored_objects.h"
 #include "core/runtime/disk.h"
 
@@ -107,7 +108,35 @@ struct Quarantine {
   uint64_t bytes = 0;
 };
 
-class EntryStore : public StoredObjects {
+// The calls through which a shard uses objects as rows (row.h), without decoding their values. Each
+// `handle` belongs to the named object, and is filled in if it is empty or stale.
+class RowStore {
+ public:
+  using ValueFn = absl::AnyInvocable<void(std::optional<std::string_view> encoded) &&>;
+
+  // Looks the object up in memory. Adds nothing if it has no record.
+  virtual StoredRow FindRow(std::string_view object, StoreHandle* handle) = 0;
+  // Returns the memory of the object StoredObjects::NameOf(number).
+  virtual RowMemory& RowAt(uint64_t number) = 0;
+  // Writes the same record as EntryStore::Write would, without a callback. Use EntryStore::Barrier
+  // to wait for it. Returns StoredRow::memory.
+  virtual RowMemory& WriteVote(std::string_view object, StoreHandle* handle, const RowVote& vote,
+                               const ValueView& value) = 0;
+
+  // Returns the encoded value of the entry StoredRow::chosen if it can be read and verified without
+  // waiting for the device. The view is valid until the next call. REQUIRES: that entry is not 0.
+  virtual std::optional<std::string_view> TryReadChosen(std::string_view object,
+                                                        StoreHandle* handle) = 0;
+  // Reads that value without blocking the executor. `done` never runs inside the call, and gets the
+  // value of the entry that was StoredRow::chosen at the call. It gets nullopt after any failure,
+  // also if the record has moved meanwhile; EntryStore::Load then tells whether there is damage.
+  virtual void ReadChosen(std::string_view object, ValueFn done) = 0;
+
+ protected:
+  ~RowStore() = default;
+};
+
+class EntryStore : public StoredObjects, public RowStore {
  public:
   // Without hooks, a store that finds damage latches: it fails from then on.
   virtual void SetHooks(EntryStoreHooks hooks) = 0;

@@ -26,6 +26,16 @@ ObjectLog::ObjectLog(const Group* group, LogState recovered, NodeId fixed_owner)
               chosen_, chosen_value_, fast_right_);
 }
 
+void ObjectLog::Resume(const RowHistory& history) {
+  chosen_ballot_ = history.chosen_at;
+  store_is_behind_ |= history.needs_mark;
+  fast_right_ |= history.owned;
+  if (history.unsynced) SetDurable(AcceptorState());
+  if (!history.proposed) return;
+  const AcceptorState& vote = pending_.actual();
+  attempt_ = Attempt{.ballot = vote.accepted, .value = vote.value, .sent = true, .voted = true};
+}
+
 bool ObjectLog::MayGoFast() const {
   if (!pending_.MayIssueFastAccept()) return false;
   if (IsUnwritten()) {

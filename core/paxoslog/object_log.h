@@ -143,6 +143,8 @@ class ObjectLog {
   void SetDurable(const AcceptorState& state) {
     pending_ = Instance(group_, pending_.actual(), &state);
   }
+  // Continues where the object's row has stopped. Call it before any other step.
+  void Resume(const RowHistory& history);
 
   // "Entry chosen() is chosen". `with_value` is for a receiver that may not hold the value.
   // REQUIRES: chosen() > 0.

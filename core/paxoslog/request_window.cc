@@ -30,10 +30,6 @@ size_t CountClientSlots(Decoder in, bool with_tokens) {
   return slots;
 }
 
-absl::Status Malformed() {
-  return absl::InvalidArgumentError("request window: malformed encoding");
-}
-
 }  // namespace
 
 uint64_t RequestWindow::TokenBound() const {
@@ -124,28 +120,36 @@ void RequestWindow::Absorb(const RequestWindow& other) {
 }
 
 // Each token is written as its distance below the largest one, which needs fewer bytes.
-std::string RequestWindow::Encode() const {
-  std::string out;
+void RequestWindow::Encode(std::string* out) const {
+  size_t bytes_max = kWithTokens.size() + (4 + 3 * proposers_.size()) * kVarintBytesMax;
+  for (const ClientSlot& slot : clients_) bytes_max += 5 * kVarintBytesMax + slot.answer.size();
+  out->clear();
+  Encoder encoder(out, bytes_max);
   const uint64_t bound = TokenBound();
   if (bound > 0) {
-    out = kWithTokens;
-    PutVarint(out, bound);
-    PutVarint(out, bound - token_floor_);
+    encoder.Raw(kWithTokens);
+    encoder.Varint(bound);
+    encoder.Varint(bound - token_floor_);
   }
-  PutVarint(out, floor_.value());
-  PutVarint(out, proposers_.size());
+  encoder.Varint(floor_.value());
+  encoder.Varint(proposers_.size());
   for (const ProposalId& id : proposers_) {
-    PutVarint(out, id.proposer.value());
-    PutVarint(out, id.incarnation.value());
-    PutVarint(out, id.number);
+    encoder.Varint(id.proposer.value());
+    encoder.Varint(id.incarnation.value());
+    encoder.Varint(id.number);
   }
   for (const ClientSlot& slot : clients_) {
-    PutVarint(out, MUTATE(kWindowFieldsSwapped, slot.client.value(), slot.sequence));
-    PutVarint(out, MUTATE(kWindowFieldsSwapped, slot.sequence, slot.client.value()));
-    PutVarint(out, slot.entry.value());
-    if (bound > 0) PutVarint(out, bound - slot.token);
-    PutBytes(out, slot.answer);
+    encoder.Varint(MUTATE(kWindowFieldsSwapped, slot.client.value(), slot.sequence));
+    encoder.Varint(MUTATE(kWindowFieldsSwapped, slot.sequence, slot.client.value()));
+    encoder.Varint(slot.entry.value());
+    if (bound > 0) encoder.Varint(bound - slot.token);
+    encoder.Bytes(slot.answer);
   }
+}
+
+std::string RequestWindow::Encode() const {
+  std::string out;
+  Encode(&out);
   return out;
 }
 
@@ -155,28 +159,36 @@ uint32_t RequestWindow::DataFormatOf(std::string_view bytes) {
 
 absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
   RequestWindow window;
-  if (bytes.empty()) return window;
+  if (window.Parse(bytes)) return window;
+  return absl::InvalidArgumentError("request window: malformed encoding");
+}
+
+bool RequestWindow::Parse(std::string_view bytes) {
+  floor_ = EntryId();
+  token_floor_ = 0;
+  clients_.clear();
+  proposers_.clear();
+  if (bytes.empty()) return true;
   const bool with_tokens = bytes.starts_with(kWithTokens);
   Decoder in(bytes.substr(with_tokens ? kWithTokens.size() : 0));
   const uint64_t bound = with_tokens ? in.Varint() : 0;
   // A distance above the bound wraps around to a token above it, which the last check refuses.
   const auto read_token = [&]() -> uint64_t { return with_tokens ? bound - in.Varint() : 0; };
-  window.token_floor_ = read_token();
-  window.floor_ = EntryId(in.Varint());
+  token_floor_ = read_token();
+  floor_ = EntryId(in.Varint());
   const uint64_t proposers = in.Varint();
-  window.proposers_.reserve(std::min<uint64_t>(proposers, in.rest().size()));
+  proposers_.reserve(std::min<uint64_t>(proposers, in.rest().size()));
   for (uint64_t i = 0; i < proposers && in.ok(); ++i) {
     ProposalId id;
     const uint64_t proposer = in.Varint();
     id.proposer = NodeId(static_cast<uint32_t>(proposer));
     id.incarnation = Incarnation(in.Varint());
     id.number = in.Varint();
-    const bool in_order =
-        window.proposers_.empty() || window.proposers_.back().proposer < id.proposer;
-    if (proposer > UINT32_MAX || !in_order) return Malformed();
-    window.proposers_.push_back(id);
+    const bool in_order = proposers_.empty() || proposers_.back().proposer < id.proposer;
+    if (proposer > UINT32_MAX || !in_order) return false;
+    proposers_.push_back(id);
   }
-  window.clients_.reserve(CountClientSlots(in, with_tokens));
+  if (clients_.capacity() == 0) clients_.reserve(CountClientSlots(in, with_tokens));
   while (in.ok() && !in.rest().empty()) {
     ClientSlot slot;
     slot.client = ClientId(in.Varint());
@@ -187,12 +199,10 @@ absl::StatusOr<RequestWindow> RequestWindow::Decode(std::string_view bytes) {
     slot.entry = EntryId(in.Varint());
     slot.token = read_token();
     slot.answer = in.Bytes();
-    if (!window.clients_.empty() && window.clients_.back().entry > slot.entry) return Malformed();
-    window.clients_.push_back(std::move(slot));
+    if (!clients_.empty() && clients_.back().entry > slot.entry) return false;
+    clients_.push_back(std::move(slot));
   }
-  if (!in.Finished() || window.TokenBound() != bound || with_tokens != (bound > 0))
-    return Malformed();
-  return window;
+  return in.Finished() && TokenBound() == bound && with_tokens == (bound > 0);
 }
 
 }  // namespace paxosstore

@@ -72,9 +72,14 @@ class RequestWindow {
   void Absorb(const RequestWindow& other);
 
   std::string Encode() const;
+  // Replaces `*out` by the encoding of this window, reusing the string's memory.
+  void Encode(std::string* out) const;
   // InvalidArgument if `bytes` is not exactly one encoded window. The empty string is the empty
   // window.
   static absl::StatusOr<RequestWindow> Decode(std::string_view bytes);
+  // Replaces this window by the decoded `bytes`, reusing its memory. Returns false if `bytes` is
+  // malformed; the content is then unspecified.
+  [[nodiscard]] bool Parse(std::string_view bytes);
   // The data format that an encoded window needs; 0 if every format can hold it.
   static uint32_t DataFormatOf(std::string_view bytes);
 

@@ -5,79 +5,14 @@
 #include <utility>
 #include <variant>
 
-#include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
-#include "core/replica/context/heartbeats.h"
-#include "core/replica/context/members.h"
-#include "core/replica/context/shard_core.h"
-#include "core/replica/elements/object_elements.h"
-#include "core/replica/membership/reconfiguration.h"
 #include "core/replica/objects/object_names.h"
-#include "core/replica/objects/objects.h"
-#include "core/replica/objects/pending_watch.h"
-#include "core/replica/objects/read_answers.h"
-#include "core/replica/repair/anti_entropy.h"
-#include "core/replica/repair/collector.h"
-#include "core/replica/repair/damaged_files.h"
-#include "core/replica/repair/inventory.h"
-#include "core/replica/repair/recovery.h"
-#include "core/replica/repair/rejoining.h"
-#include "core/replica/requests/requests.h"
+#include "core/replica/shard_impl.h"
 
 namespace paxosstore {
-
-// Owns the parts of the shard, dispatches incoming messages to them, and routes events between
-// them.
-class Shard::Impl final : private ShardEvents {
- public:
-  Impl(ShardContext context, const ShardOptions& options);
-  ~Impl() { *core.alive = false; }
-
-  bool stopped() const { return core.failed || draining_ || members.groups.all().empty(); }
-  const char* WhyStopped() const;
-  void Drain(absl::AnyInvocable<void() &&> drained);
-  ShardStats stats() const;
-  void CheckInvariants();
-
-  ShardCore core;
-  Members members;
-  Objects objects;
-  ObjectElements elements;
-  Requests requests;
-  Recovery recovery;
-  Reconfiguration reconfiguration;
-
- private:
-  void OnTurnEnd() override;
-  void OnFailure() override { requests.RefuseAll("the store has failed"); }
-  void OnForgotten() override;
-  void OnRecovered(Object& object) override { inventory_.OnRecovered(object); }
-
-  void OnMembers();
-  void TakePart();
-  EntryStoreHooks StoreHooks();
-  void ReceiveFrame(NodeId from, const Frame& frame);
-  void Receive(NodeId from, const PaxosMessage& message);
-  void Receive(NodeId from, const ReadReply& reply);
-  void Receive(NodeId from, const UnchangedBundle& bundle);
-  void Receive(NodeId from, const ForwardQuery& query);
-  void CheckDrained();
-
-  Heartbeats heartbeats_;
-  Rejoining rejoining_;
-  Inventory inventory_;
-  DamagedFiles damaged_;
-  AntiEntropy anti_entropy_;
-  PendingWatch pending_;
-  ReadAnswers answers_;
-  Collector collector_;
-  bool takes_part_ = false;
-  bool draining_ = false;
-  absl::AnyInvocable<void() &&> drained_;
-};
 
 Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
     : core(std::move(context), options, this),
@@ -86,6 +21,8 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       elements(&core, &members, &objects),
       requests(&core, &members, &objects, &elements.copier,
                [this](Object& object) { recovery.Start(object); }),
+      answers(&core, &members, &objects),
+      rows(&core, &members, &objects, &requests, &answers),
       recovery(&core, &members.generations, &objects),
       reconfiguration(&core, &members, &objects, &requests,
                       {[this] { OnMembers(); },
@@ -97,8 +34,7 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       inventory_(&core, &members, &objects, &recovery),
       damaged_(&core, &members, &objects),
       anti_entropy_(&core, &members, &objects, &elements, &recovery, &inventory_, &damaged_),
-      pending_(&core, &objects),
-      answers_(&core, &members, &objects),
+
       collector_(&core, &members, &objects, &elements.applier) {
   objects.SetListeners({&elements, &requests, &collector_, &reconfiguration});
   core.seam.network->SetHandler([this, alive = core.alive](NodeId from, const Frame& frame) {
@@ -170,119 +106,6 @@ EntryStoreHooks Shard::Impl::StoreHooks() {
   return hooks;
 }
 
-// --- messages from other nodes
-
-void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
-  if (core.failed || from == core.seam.self) return;
-  const auto& message = static_cast<const Message&>(*frame);
-  Turn turn(&core);
-  // A node that forwards a client's request need not be a member.
-  if (const auto* query = std::get_if<ForwardQuery>(&message.body)) return Receive(from, *query);
-  if (!reconfiguration.Admits(from, frame)) return;
-  const auto* listing = std::get_if<ListQuery>(&message.body);
-  if (listing != nullptr && listing->with_keys) return inventory_.Receive(from, *listing);
-  if (!members.spoken_as.contains(from)) return;
-  rejoining_.Follow(from, message.generation);
-  if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
-    return heartbeats_.Receive(from, message.generation, *beat);
-  }
-  if (rejoining_.Disregards(from, message)) return;
-  members.health.detector.OnMessage(from, core.TimeOfTurn());
-  const std::string* const object = ObjectOf(message);
-  if (object != nullptr && !members.groups.Share(from, *object)) return;
-  // Messages for an object with a proposal of this replica in flight are never dropped. That is
-  // bounded, because no new proposals begin while the backlog is full.
-  const Object* const held =
-      object != nullptr && core.backlog.IsFull() ? objects.Peek(*object) : nullptr;
-  if ((held == nullptr || !held->HasBatch()) && core.backlog.Ignores(message)) return;
-  if (rejoining_.ComesBeforeBootstrap(message)) return;
-  objects.inheritance.Exclude(message.excluded);
-  if (core.failed) return;
-  struct Dispatch {
-    Shard::Impl* shard;
-    NodeId from;
-    void operator()(const PaxosMessage& m) const { shard->Receive(from, m); }
-    void operator()(const ReadQuery& m) const { shard->answers_.Receive(from, m); }
-    void operator()(const ReadReply& m) const { shard->Receive(from, m); }
-    void operator()(const ReadBundle& m) const { shard->answers_.Receive(from, m); }
-    void operator()(const UnchangedBundle& m) const { shard->Receive(from, m); }
-    void operator()(const VersionDigest& m) const { shard->anti_entropy_.Receive(from, m); }
-    void operator()(const VersionDigestReply& m) const { shard->anti_entropy_.Receive(m); }
-    void operator()(const ListQuery& m) const { shard->inventory_.Receive(from, m); }
-    void operator()(const ListReply& m) const {
-      if (!shard->inventory_.Receive(m)) shard->requests.listing.Receive(from, m);
-    }
-    void operator()(const ElementsQuery& m) const { shard->elements.donor.Receive(from, m); }
-    void operator()(const ElementsReply& m) const { shard->elements.copier.Receive(from, m); }
-    void operator()(const CompareQuery& m) const { shard->elements.comparer.Receive(from, m); }
-    void operator()(const CompareReply& m) const { shard->elements.comparer.Receive(from, m); }
-    void operator()(const RejoinQuery& m) const { shard->rejoining_.Receive(from, m); }
-    void operator()(const RejoinReply& m) const { shard->rejoining_.Receive(from, m); }
-    void operator()(const ForwardReply&) const {}  // only a Forwarder handles these
-    // These messages were handled above.
-    void operator()(const MembersNotice&) const {}
-    void operator()(const ForwardQuery&) const {}
-    void operator()(const Heartbeat&) const {}
-  };
-  std::visit(Dispatch{this, from}, message.body);
-}
-
-void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
-  if (message.claim.has_value())
-    return requests.fairness.Receive(from, message.object, *message.claim);
-  if (message.entry == EntryId(0) && BUGGIFY(kNoticeIgnored)) return;
-  Object* object = objects.Get(message.object);
-  if (object == nullptr) return;
-  if (members.health.LeftToOthers(object->log(), message)) return SOMETIMES(kGrowthLeftToOthers);
-  const EntryId entry_before = object->log().pending_entry();
-  const bool held_before = object->log().HoldsPendingValue();
-  const DecisionScope scope(object->name);
-  ProtocolStep step;
-  object->protocol.Receive(from, message, step);
-  objects.CarryOut(*object, std::move(step));
-  if (!core.failed) recovery.CheckAgain(*object);
-  if (core.failed || !object->log().HoldsPendingValue() || object->log().attempting()) return;
-  if (!held_before || entry_before != object->log().pending_entry()) pending_.Watch(*object);
-}
-
-void Shard::Impl::Receive(NodeId from, const UnchangedBundle& bundle) {
-  for (const ReadQuery& query : bundle.queries) {
-    if (!core.failed && members.groups.Share(from, query.object)) Receive(from, Unchanged(query));
-  }
-}
-
-void Shard::Impl::Receive(NodeId from, const ReadReply& reply) {
-  members.health.detector.OnAnswer(from, reply.round, core.TimeOfTurn());
-  Object* object = objects.Find(reply.object);
-  if (object == nullptr) return;
-  objects.Receive(*object, from, reply);
-  if (core.failed) return;
-  if (object->protocol.reading()) requests.Advance(*object);
-  recovery.Receive(*object, from, reply);
-}
-
-// Handles a client's request that a node without a replica of the object has forwarded.
-void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
-  if (requests.answers.Receive(from, query) || requests.IsReading(from, query)) return;
-  const auto answer = [this, alive = core.alive, from, round = query.round,
-                       number = query.request.forward_id](Result result) {
-    if (*alive) requests.answers.Answer(from, round, number, std::move(result));
-  };
-  const auto refuse = [&](const char* why) { answer({Outcome::kRefused, {}, EntryId(), why}); };
-  if (stopped()) return refuse(WhyStopped());
-  const Group* const group = members.groups.Of(query.request.object);
-  if (group == nullptr) return refuse(kGivenAway);
-  if (!group->IsQuorum(members.health.Voters(*group))) {
-    return refuse("the replicas of the key cannot reach a quorum");
-  }
-  objects.OnForwarded(query);
-  if (!query.newer_than.has_value()) return requests.Submit(query.request, answer);
-  requests.changes.Await(query.request.object, *query.newer_than,
-                         [this, request = query.request, answer] {
-                           if (!stopped()) requests.Submit(request, answer);
-                         });
-}
-
 // --- shutdown
 
 const char* Shard::Impl::WhyStopped() const {
@@ -311,6 +134,8 @@ void Shard::Impl::CheckDrained() {
   auto drained = std::exchange(drained_, nullptr);
   elements.ApplyAll();
   if (!core.failed) {
+    rows.SendNotices();
+    objects.rows.MarkAll();
     objects.ForEach([&](Object& object) {
       if (object.log().needs_mark() && !object.HasBatch()) objects.writer.MarkChosen(object);
     });
@@ -327,8 +152,8 @@ void Shard::Impl::CheckDrained() {
 ShardStats Shard::Impl::stats() const {
   ShardStats stats = core.stats;
   stats.queued = requests.queue.size();
-  stats.resident_objects = objects.resident().size();
-  stats.resident_bytes = objects.resident().bytes();
+  stats.resident_objects = objects.resident().size() + objects.rows.size();
+  stats.resident_bytes = objects.resident().bytes() + objects.rows.bytes();
   stats.disk_full = !core.seam.store->HasRoom();
   stats.voters = reconfiguration.is_member() ? UINT32_MAX : 0;
   for (const Group* group : members.groups.all())
@@ -367,7 +192,7 @@ void Shard::Impl::CheckInvariants() {
   inventory_.CheckInvariants();
   damaged_.CheckInvariants();
   anti_entropy_.CheckInvariants();
-  pending_.CheckInvariants();
+  rows.CheckInvariants();
   collector_.CheckInvariants();
 
   CHECK(takes_part_ || members.groups.all().empty());
@@ -379,7 +204,7 @@ Shard::Shard(ShardContext context, const ShardOptions& options)
     : impl_(std::make_unique<Impl>(std::move(context), options)) {}
 Shard::~Shard() = default;
 
-void Shard::Submit(Request request, ResultFn done) {
+void Shard::Submit(Request&& request, ResultFn&& done) {
   CHECK(!request.commands.empty());
   if (impl_->stopped()) {
     return impl_->requests.queue.RefuseLater(std::move(done), impl_->WhyStopped());
@@ -433,9 +258,13 @@ std::optional<ListReply> Shard::ListHeld(const ListQuery& query) const {
                     impl_->core.options);
 }
 
-bool Shard::HasEarlier(const Request& request) const { return impl_->requests.HasEarlier(request); }
+bool Shard::HasEarlier(const Request& request) const {
+  return impl_->requests.HasEarlier(request) || impl_->rows.HasEarlier(request);
+}
 
-bool Shard::DismissWaiters(const SlotSet& slots) { return impl_->requests.Vacate(slots); }
+bool Shard::DismissWaiters(const SlotSet& slots) {
+  return impl_->requests.Vacate(slots) && !impl_->rows.HasRequestsIn(slots);
+}
 
 void Shard::Drain(absl::AnyInvocable<void() &&> drained) { impl_->Drain(std::move(drained)); }
 
@@ -464,6 +293,9 @@ void Shard::CheckInvariants() { impl_->CheckInvariants(); }
 LogState Shard::Inspect(const std::string& name) const {
   const Object* object = impl_->objects.Peek(name);
   if (object != nullptr) return StateOf(object->log());
+  StoreHandle handle;
+  if (auto of_row = impl_->objects.forms.StateOfRow(impl_->objects.rows.Find(name, &handle)))
+    return *std::move(of_row);
   absl::StatusOr<LogState> stored = LoadOrInherit(*impl_->core.seam.store, name);
   return stored.ok() ? *std::move(stored) : LogState{};
 }
@@ -483,7 +315,9 @@ Shard::Elements Shard::InspectElements(const std::string& name) const {
 }
 
 bool Shard::IsResident(const std::string& object) const {
-  return impl_->objects.Peek(object) != nullptr;
+  StoreHandle handle;
+  const RowMemory* const row = impl_->objects.rows.Find(object, &handle).stored.memory;
+  return impl_->objects.Peek(object) != nullptr || (row != nullptr && row->cached());
 }
 
 }  // namespace paxosstore

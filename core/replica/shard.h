@@ -33,7 +33,7 @@ class Shard final : public ShardService {
   Shard(const Shard&) = delete;
   Shard& operator=(const Shard&) = delete;
 
-  void Submit(Request request, ResultFn done) override;
+  void Submit(Request&& request, ResultFn&& done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   // Lists a page of about `limit` objects that may have keys, starting at `from`, and passes it to
   // `done`. REQUIRES: all slots of the shard are on the same nodes (one group).

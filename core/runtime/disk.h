@@ -1,14 +1,14 @@
 // The files of one shard, in one folder without subfolders. Part of the seam.
 //
-// Reads and writes use the page cache and return at once. Only durability is asynchronous, because
-// everything depends on what is durable when. tests/conformance checks this contract for every
-// implementation:
+// Writes go to the page cache and return at once. Durability is asynchronous, because everything
+// depends on what is durable when. ReadAt blocks while the device reads; TryReadAt and ReadAsync do
+// not. tests/conformance checks this contract for every implementation:
 // - When a Sync has answered OK, all writes to the file that were complete before its call survive
 //   a crash. Of the other writes, any subset of pages may survive, and a page may be torn.
 // - A created, renamed or removed name survives a crash only after a later SyncDirectory has
 //   answered OK. The contents of the file need their own Sync.
-// - Each completion runs once, on the shard's executor, and never inside the call. Completions of
-//   one file run in the order of the calls.
+// - Each completion runs once, on the shard's executor, and never inside the call. The syncs of
+//   one file complete in the order of the calls. Reads complete in any order, and delay no sync.
 // - After a failed Sync, the state of the file's unsynced writes is unknown, and no later Sync
 //   changes this. The caller must stop and recover from disk, or write all of the file again. (A
 //   truncation is not lost: the next Sync completes it.)
@@ -28,6 +28,7 @@
 namespace paxosstore {
 
 using Done = absl::AnyInvocable<void(absl::Status) &&>;
+using ReadDone = absl::AnyInvocable<void(absl::StatusOr<std::string>) &&>;
 
 class File {
  public:
@@ -38,6 +39,15 @@ class File {
   // Replaces `*out` by up to `length` bytes from `offset`; fewer only at the end of the file.
   [[nodiscard]] virtual absl::Status ReadAt(uint64_t offset, uint64_t length,
                                             std::string* out) const = 0;
+  // Replaces `*out` by exactly `length` bytes from `offset`, if they are in the page cache. Returns
+  // false if it would have to wait for the device, and after any failure. The default is for files
+  // that are in memory, or whose users may block.
+  [[nodiscard]] virtual bool TryReadAt(uint64_t offset, uint64_t length, std::string* out) {
+    return ReadAt(offset, length, out).ok() && out->size() == length;
+  }
+  // Reads like ReadAt, but without blocking the executor. A byte that is overwritten before the
+  // completion may have its old or its new value. REQUIRES: the disk has an executor.
+  virtual void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) = 0;
   [[nodiscard]] virtual absl::StatusOr<uint64_t> Size() const = 0;
   // Cuts the file, or extends it with zeros, to `size` bytes.
   [[nodiscard]] virtual absl::Status Truncate(uint64_t size) = 0;

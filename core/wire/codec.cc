@@ -110,6 +110,11 @@ bool IsReadableBy(const Message& message, uint32_t reads_upto) {
   return object == nullptr || !IsDefaultObject(*object);
 }
 
+uint16_t OldestProtocolOf(const Message& message) {
+  if (std::holds_alternative<RowMessage>(message.body)) return kProtocolOfRows;
+  return IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion;
+}
+
 FrameWriter::FrameWriter() : scratch_(std::make_unique<wire::Message>()) {}
 FrameWriter::~FrameWriter() = default;
 
@@ -131,13 +136,13 @@ void FrameWriter::MakeRoom(size_t size) {
 }
 
 bool FrameWriter::Add(const Message& message) {
+  if (version_ < OldestProtocolOf(message)) {
+    return std::ranges::all_of(Unbundle(message), [this](const Message& one) { return Add(one); });
+  }
   if (IsFrequent(message, kShortBytes)) {
     MakeRoom(kShortBytes);
     AppendFrequent(message, frames_);
     return true;
-  }
-  if (version_ < kProtocolOfBundles && IsBundle(message)) {
-    return std::ranges::all_of(Unbundle(message), [this](const Message& one) { return Add(one); });
   }
   scratch_->Clear();
   ToWire(message, *scratch_);

@@ -36,6 +36,9 @@ inline constexpr uint32_t kOldestPeerDataFormat = 12;
 // Returns whether a node that reads data formats up to `reads_upto` can decode the message. The
 // caller must not send the message to a node that cannot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto);
+// Returns the oldest protocol version that has this kind of message. A peer that speaks an older
+// one must be sent the result of Unbundle instead.
+uint16_t OldestProtocolOf(const Message& message);
 
 // The network address of a shard on one node, as given in that node's configuration file.
 struct Place {

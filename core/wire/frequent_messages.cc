@@ -18,6 +18,9 @@ constexpr uint64_t TagOfBytes(int field) { return static_cast<uint64_t>(field) <
 // values and about 30 other fields.
 constexpr size_t kNumbersMax = 4 * kValueNumbersMax + 40 * (1 + kVarintBytesMax);
 
+// An upper bound on the encoded size of a bitmap: a tag, a length and three numbers.
+constexpr size_t kBitmapBytesMax = 2 + 3 * (1 + kVarintBytesMax);
+
 Ballot AsOnWire(Ballot ballot) {
   const Ballot swapped{ballot.replica.value(), NodeId(static_cast<uint32_t>(ballot.round))};
   return MUTATE(kBallotFieldsSwapped, ballot, swapped);
@@ -29,8 +32,13 @@ size_t BytesOf(const std::optional<SentChosen>& chosen) {
   return chosen.has_value() ? BytesOf(chosen->value) : 0;
 }
 
-// Returns the total size of the message's strings, or SIZE_MAX if it is not a frequent message.
+// Returns the total size of the message's strings and bitmaps, or SIZE_MAX if it is not a frequent
+// message.
 size_t BytesOf(const Message& message) {
+  if (const auto* rows = std::get_if<RowMessage>(&message.body)) {
+    return rows->bitmaps.size() * kBitmapBytesMax +
+           (rows->bundle.has_value() ? rows->bundle->items->size() : 0);
+  }
   if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
     return paxos->object.size() + BytesOf(paxos->state.value) + BytesOf(paxos->view.value) +
            (paxos->accept_request.has_value() ? BytesOf(paxos->accept_request->value) : 0) +
@@ -86,6 +94,20 @@ class FieldWriter {
     Nest(field, 0, [&] {
       Put(wire::EntryClaim::kSinceFieldNumber, claim.since.value());
       Put(wire::EntryClaim::kPauseUsFieldNumber, claim.pause_us);
+    });
+  }
+  void Put(int field, const Bitmap& bitmap) {
+    Nest(field, 0, [&] {
+      Put(wire::RowMessage::Bitmap::kKindFieldNumber, static_cast<uint64_t>(bitmap.kind));
+      Put(wire::RowMessage::Bitmap::kNumberFieldNumber, bitmap.number);
+      Put(wire::RowMessage::Bitmap::kItemsFieldNumber, bitmap.items);
+    });
+  }
+  void Put(int field, const Bundle& bundle) {
+    Nest(field, bundle.items->size(), [&] {
+      Put(wire::RowMessage::Bundle::kNumberFieldNumber, bundle.number);
+      Put(wire::RowMessage::Bundle::kBallotFieldNumber, bundle.ballot);
+      Put(wire::RowMessage::Bundle::kItemsFieldNumber, *bundle.items);
     });
   }
   template <typename T>
@@ -198,6 +220,26 @@ class FieldReader {
     Get(wire::PaxosMessage::kChosenFieldNumber, paxos.chosen);
     Get(wire::PaxosMessage::kClaimFieldNumber, paxos.claim);
   }
+  void GetAll(Bitmap& bitmap) {
+    uint32_t kind = 0;
+    Get(wire::RowMessage::Bitmap::kKindFieldNumber, kind);
+    ok_ &= IsBitmapKind(kind);
+    bitmap.kind = static_cast<Bitmap::Kind>(kind);
+    Get(wire::RowMessage::Bitmap::kNumberFieldNumber, bitmap.number);
+    Get(wire::RowMessage::Bitmap::kItemsFieldNumber, bitmap.items);
+  }
+  void GetAll(Bundle& bundle) {
+    Get(wire::RowMessage::Bundle::kNumberFieldNumber, bundle.number);
+    Get(wire::RowMessage::Bundle::kBallotFieldNumber, bundle.ballot);
+    auto items = std::make_shared<std::string>();
+    Get(wire::RowMessage::Bundle::kItemsFieldNumber, *items);
+    bundle.items = std::move(items);
+  }
+  void GetAll(RowMessage& rows) {
+    while (ok_ && Has(wire::RowMessage::kBitmapsFieldNumber))
+      Get(wire::RowMessage::kBitmapsFieldNumber, rows.bitmaps.emplace_back());
+    Get(wire::RowMessage::kBundleFieldNumber, rows.bundle);
+  }
   void GetAll(ReadQuery& query) {
     Get(wire::ReadQuery::kObjectFieldNumber, query.object);
     Get(wire::ReadQuery::kRoundFieldNumber, query.round);
@@ -227,6 +269,11 @@ void PutAll(const PaxosMessage& paxos, FieldWriter& out) {
   out.Put(wire::PaxosMessage::kAcceptRequestFieldNumber, paxos.accept_request);
   out.Put(wire::PaxosMessage::kChosenFieldNumber, paxos.chosen);
   out.Put(wire::PaxosMessage::kClaimFieldNumber, paxos.claim);
+}
+
+void PutAll(const RowMessage& rows, FieldWriter& out) {
+  for (const Bitmap& bitmap : rows.bitmaps) out.Put(wire::RowMessage::kBitmapsFieldNumber, bitmap);
+  out.Put(wire::RowMessage::kBundleFieldNumber, rows.bundle);
 }
 
 void PutAll(const ReadQuery& query, FieldWriter& out) {
@@ -264,6 +311,7 @@ void AppendFrequent(const Message& message, std::string& bytes) {
     put_if(wire::Message::kReadReplyFieldNumber, std::get_if<ReadReply>(&message.body));
     out.Put(wire::Message::kGenerationFieldNumber, message.generation.value());
     out.Put(wire::Message::kConfigurationFieldNumber, message.configuration.value());
+    put_if(wire::Message::kRowsFieldNumber, std::get_if<RowMessage>(&message.body));
   });
 }
 
@@ -278,10 +326,15 @@ std::shared_ptr<const Message> ReadFrequent(std::string_view bytes) {
   get_if(wire::Message::kPaxosFieldNumber, std::in_place_type<PaxosMessage>);
   get_if(wire::Message::kReadQueryFieldNumber, std::in_place_type<ReadQuery>);
   get_if(wire::Message::kReadReplyFieldNumber, std::in_place_type<ReadReply>);
-  if (message == nullptr) return nullptr;
-  in.Get(wire::Message::kGenerationFieldNumber, message->generation);
-  in.Get(wire::Message::kConfigurationFieldNumber, message->configuration);
-  return in.Finished() ? std::move(message) : nullptr;
+  Generation generation;
+  ConfigurationId configuration;
+  in.Get(wire::Message::kGenerationFieldNumber, generation);
+  in.Get(wire::Message::kConfigurationFieldNumber, configuration);
+  get_if(wire::Message::kRowsFieldNumber, std::in_place_type<RowMessage>);
+  if (message == nullptr || !in.Finished()) return nullptr;
+  message->generation = generation;
+  message->configuration = configuration;
+  return message;
 }
 
 }  // namespace paxosstore

@@ -1,5 +1,5 @@
-// Hand-written encoding and decoding of the three messages that every read and write needs
-// (PaxosMessage, ReadQuery, ReadReply). The bytes are those of wire.proto, but the generated
+// Hand-written encoding and decoding of the messages of reads and writes (RowMessage,
+// PaxosMessage, ReadQuery, ReadReply). The bytes are those of wire.proto, but the generated
 // classes are bypassed: filling, measuring and clearing them took a seventh of a node's time.
 // Private to core/wire.
 //
@@ -16,7 +16,7 @@
 
 namespace paxosstore {
 
-// Returns whether the message is a PaxosMessage, ReadQuery or ReadReply whose names and values have
+// Returns whether the message is of one of these kinds, and its names and values have
 // at most `bytes_max` bytes in total. Such a message can use the hand-written encoder.
 bool IsFrequent(const Message& message, size_t bytes_max);
 // Encodes `message` and appends it to `out` as one element of the protobuf field Packet.messages.

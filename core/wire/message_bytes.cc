@@ -11,7 +11,7 @@
 namespace paxosstore {
 
 void MessageBytes::Encode(const Message& message, std::string* frames) {
-  EncodeIn(IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion, message, frames);
+  EncodeIn(OldestProtocolOf(message), message, frames);
 }
 
 void MessageBytes::EncodeIn(uint16_t version, const Message& message, std::string* frames) {

@@ -60,8 +60,21 @@ absl::Status Read(const wire::ReadQuery& in, ReadQuery& out) {
   return absl::OkStatus();
 }
 
-template <typename Bundle>
-absl::Status Read(const wire::Bundle& in, Bundle& out) {
+absl::Status Read(const wire::RowMessage& in, RowMessage& out) {
+  for (const wire::RowMessage::Bitmap& bitmap : in.bitmaps()) {
+    if (!IsBitmapKind(bitmap.kind())) return Malformed("unknown kind of bitmap");
+    out.bitmaps.push_back(
+        {static_cast<Bitmap::Kind>(bitmap.kind()), bitmap.number(), bitmap.items()});
+  }
+  if (in.has_bundle()) {
+    out.bundle = {in.bundle().number(), From(in.bundle().ballot()),
+                  std::make_shared<const std::string>(in.bundle().items())};
+  }
+  return absl::OkStatus();
+}
+
+template <typename Queries>
+absl::Status Read(const wire::Bundle& in, Queries& out) {
   out.queries.reserve(static_cast<size_t>(in.queries_size()));
   for (const wire::ReadQuery& query : in.queries())
     RETURN_IF_ERROR(Read(query, out.queries.emplace_back()));
@@ -239,11 +252,12 @@ int BodiesOf(const wire::Message& in) {
          int{in.has_rejoin_reply()} + int{in.has_compare_query()} + int{in.has_compare_reply()} +
          int{in.has_heartbeat()} + int{in.has_version_digest_reply()} +
          int{in.has_forward_query()} + int{in.has_forward_reply()} + int{in.has_members_notice()} +
-         int{in.has_read_bundle()} + int{in.has_unchanged_bundle()};
+         int{in.has_read_bundle()} + int{in.has_unchanged_bundle()} + int{in.has_rows()};
 }
 
 absl::Status ReadBody(const wire::Message& in, Message& out) {
   if (in.has_paxos()) return ReadAs<PaxosMessage>(in.paxos(), out);
+  if (in.has_rows()) return ReadAs<RowMessage>(in.rows(), out);
   if (in.has_read_query()) return ReadAs<ReadQuery>(in.read_query(), out);
   if (in.has_read_reply()) return ReadAs<ReadReply>(in.read_reply(), out);
   if (in.has_read_bundle()) return ReadAs<ReadBundle>(in.read_bundle(), out);

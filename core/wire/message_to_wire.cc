@@ -68,6 +68,20 @@ struct BodyToWire {
   void operator()(const UnchangedBundle& in) const {
     Set(in.queries, out.mutable_unchanged_bundle());
   }
+  void operator()(const RowMessage& in) const {
+    wire::RowMessage& to = *out.mutable_rows();
+    for (const Bitmap& bitmap : in.bitmaps) {
+      wire::RowMessage::Bitmap& added = *to.add_bitmaps();
+      added.set_kind(static_cast<uint32_t>(bitmap.kind));
+      added.set_number(bitmap.number);
+      added.set_items(bitmap.items);
+    }
+    if (!in.bundle.has_value()) return;
+    wire::RowMessage::Bundle& bundle = *to.mutable_bundle();
+    bundle.set_number(in.bundle->number);
+    if (!in.bundle->reads()) Set(in.bundle->ballot, bundle.mutable_ballot());
+    bundle.set_items(*in.bundle->items);
+  }
   void operator()(const ReadReply& in) const {
     wire::ReadReply& to = *out.mutable_read_reply();
     to.set_object(in.object);

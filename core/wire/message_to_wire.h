@@ -13,11 +13,16 @@ namespace paxosstore {
 // Converts `message` to its protobuf form in `out`. REQUIRES: `out` is empty.
 void ToWire(const Message& message, wire::Message& out);
 // Converts a protobuf message to a Message. Returns InvalidArgument if its content shows that no
-// correct node could have sent it.
+// correct node could have sent it. The items of a bundle are left to ParseItems.
 absl::StatusOr<std::shared_ptr<const Message>> FromWire(const wire::Message& in);
 // Returns the reason why no correct node could have sent the argument, or null if it is valid.
 const char* FaultOf(const SentState& state);
 const char* FaultOf(const SentChosen& chosen);
+// Returns whether `number` is the value of a Bitmap::Kind.
+constexpr bool IsBitmapKind(uint32_t number) {
+  return number >= static_cast<uint32_t>(Bitmap::Kind::kVoted) &&
+         number <= static_cast<uint32_t>(Bitmap::Kind::kCurrent);
+}
 
 }  // namespace paxosstore
 

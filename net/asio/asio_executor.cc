@@ -21,6 +21,8 @@ constexpr Duration kTurn = Microseconds(250);
 // Otherwise thousands of sockets queue up under overload, and the replies of other nodes wait in
 // that queue until the requests are resent.
 constexpr Duration kSocketsTurnMax = Milliseconds(10);
+// Asio rounds the timeout of a wait for the sockets up to a multiple of this.
+constexpr Duration kTimeoutResolution = Milliseconds(1);
 
 thread_local AsioExecutor* loop_of_thread = nullptr;  // set during Run
 
@@ -124,32 +126,48 @@ void AsioExecutor::RunDueTimers() {
   }
 }
 
-void AsioExecutor::ArmTimer() {
-  const std::optional<Instant> earliest = timers_.Earliest();
+void AsioExecutor::ArmTimer(Instant at) {
   // A timer that fires too early is harmless. Since most timers are cancelled, leaving it armed is
   // cheaper than rearming it.
-  if (!earliest || (armed_ && armed_for_ <= *earliest)) return;
+  if (armed_ && armed_for_ <= at) return;
   armed_ = true;
-  armed_for_ = *earliest;
-  timer_.expires_at(SteadyClock::time_point(std::chrono::nanoseconds(earliest->ns)));
+  armed_for_ = at;
+  timer_.expires_at(SteadyClock::time_point(std::chrono::nanoseconds(at.ns)));
   timer_.async_wait([this](const boost::system::error_code& error) {
     if (!error) armed_ = false;
   });
 }
 
+bool AsioExecutor::RunOneHandler(Instant now) {
+  if (const std::optional<Instant> earliest = timers_.Earliest()) {
+    const Duration timeout = *earliest - now - kTimeoutResolution;
+    if (timeout > Duration{}) return context_.run_one_for(std::chrono::nanoseconds(timeout.ns)) > 0;
+    ArmTimer(*earliest);
+  }
+  return context_.run_one() > 0;
+}
+
+bool AsioExecutor::Sleep(Instant now) {
+  sleeps_ = true;
+  if (!mailbox_.empty() || stop_) {
+    sleeps_ = false;
+    return true;
+  }
+  const bool timed_out = !RunOneHandler(now);
+  const bool woken_by_post = !sleeps_.exchange(false);
+  return !timed_out && !woken_by_post;
+}
+
 void AsioExecutor::WaitForSockets() {
   // A Stop that raced with the end of the previous Run may reach the context only now.
   if (context_.stopped() && !stop_) context_.restart();
-  const Duration worked = SteadyNow() - polled_at_;
-  if (HasReadyWork()) {
-    if (worked < kTurn) return;
-  } else {
-    ArmTimer();
-    sleeps_ = true;
-    if (mailbox_.empty() && !stop_) context_.run_one();
-    sleeps_ = false;
-  }
+  const Instant now = SteadyNow();
+  const Duration worked = now - polled_at_;
+  const bool has_work = HasReadyWork();
+  if (has_work && worked < kTurn) return;
+  const bool must_poll = has_work || Sleep(now);
   polled_at_ = SteadyNow();
+  if (!must_poll) return;
   const Instant end = polled_at_ + std::clamp(worked, kTurn, kSocketsTurnMax);
   while (polled_at_ < end && context_.poll_one() > 0) polled_at_ = SteadyNow();
 }

@@ -9,8 +9,9 @@
 // sockets or after it has read them. Otherwise each request would wake the other thread. So a loop
 // must not block on work that it has posted, and order is preserved only within each pair of loops.
 //
-// All delayed work shares one steady_timer, set for the earliest. So a timer costs a heap
-// insertion, and a timer that is cancelled before it is the earliest never reaches the kernel.
+// A timer costs a heap insertion. The earliest timer limits the wait for the sockets, and only its
+// last millisecond is measured by a steady_timer. So a timer that is cancelled before then needs no
+// system call.
 #ifndef PAXOSSTORE_NET_ASIO_ASIO_EXECUTOR_H_
 #define PAXOSSTORE_NET_ASIO_ASIO_EXECUTOR_H_
 
@@ -54,7 +55,12 @@ class AsioExecutor final : public EventLoop {
   void HandOver();
   void RunPosted();
   void RunDueTimers();
-  void ArmTimer();
+  void ArmTimer(Instant at);
+  // Waits for a handler of Asio and runs it. Returns false if a timer is nearly due before that.
+  bool RunOneHandler(Instant now);
+  // Sleeps until there may be work. Returns false if a timeout or a Post ended the sleep. Polling
+  // the sockets again would then be a wasted system call.
+  bool Sleep(Instant now);
   void WaitForSockets();
 
   std::atomic<bool> sleeps_ = false, stop_ = false;

@@ -48,8 +48,8 @@ struct NodeConfig {
   // If true, this node only joins an existing cluster and never bootstraps a new one.
   bool joins = false;
   uint32_t shards = 1;
-  // The number of event loop threads; 0 means one per processor.
-  uint32_t threads = 0;
+  // The number of event loop threads. A node uses at most one for each shard.
+  uint32_t threads = 1;
   std::string resp_listen;
   std::string peer_listen;
   // The path of the file with the cluster's secret. If it is empty, cluster.secret beside the

@@ -67,9 +67,7 @@ Node::Node(System* system, NodeConfig config, std::shared_ptr<spdlog::logger> lo
 // Assigns the shards to the threads round-robin. Shard 0 runs on the home loop with the relay,
 // because it carries pub/sub. It is connected to all nodes.
 void Node::MakeHosts() {
-  const uint32_t processors = std::max(system_->limits().processors, 1u);
-  const uint32_t threads =
-      std::min(config_.threads == 0 ? processors : config_.threads, placement_.shards());
+  const uint32_t threads = std::min(config_.threads, placement_.shards());
   while (loops_.size() < threads) loops_.push_back(system_->NewLoop());
   hosts_.resize(placement_.shards());
   for (uint32_t i = 0; i < placement_.shards(); ++i) {

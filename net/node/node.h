@@ -1,4 +1,4 @@
-// A production node: a host for each shard of the cluster, on a few threads. Each thread also
+// A production node: a host for each shard of the cluster, on one or more threads. Each thread also
 // serves a part of the clients; the first one accepts them.
 //
 //   Prepare: directories, locks, ports  an error here or during recovery: exit 1

@@ -15,7 +15,7 @@ void AppendNumberLine(char type, int64_t number, std::string& out) {
   char* end = std::to_chars(line + 1, line + sizeof(line) - 2, number).ptr;
   *end++ = '\r';
   *end++ = '\n';
-  out.append(line, end);
+  out.append(line, static_cast<size_t>(end - line));
 }
 
 void AppendTextLine(char type, std::string_view text, std::string& out) {
@@ -54,7 +54,9 @@ void AppendHead(const Reply& reply, RespVersion version, std::string& out) {
       out += resp3 ? "_\r\n" : "*-1\r\n";
       return;
     case Reply::Kind::kSimple:
-      return AppendTextLine('+', reply.text, out);
+      if (std::string_view(reply.text) != "OK") return AppendTextLine('+', reply.text, out);
+      out += "+OK\r\n";
+      return;
     case Reply::Kind::kError:
       return AppendTextLine('-', reply.text, out);
     case Reply::Kind::kInteger:

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/ascii.h"
+#include "core/base/overwrite.h"
 #include "core/model/number.h"
 #include "net/resp/inline_request.h"
 
@@ -24,21 +25,24 @@ std::string ExpectedDollar(char got) {
   return text + "'";
 }
 
-// Parses the number on a line such as "$100", and leaves `number` empty if it is malformed. Nearly
-// all numbers are short and take a one-pass fast path, which matters because an overloaded node
-// spends its time here on commands that it refuses.
-ParseStatus TakeNumberLine(std::string_view& bytes, std::optional<int64_t>& number) {
+// Takes a line with a short positive number, such as "$100", in one pass. Returns 0 and takes
+// nothing if the line is of another kind, or may be incomplete.
+inline size_t TakeShortNumber(std::string_view& bytes) {
   constexpr size_t kDigitsMax = 6;
-  if (bytes.size() > kDigitsMax + 2 && bytes[1] != '0') {
-    int64_t value = 0;
-    size_t end = 1;
-    for (; end <= kDigitsMax && absl::ascii_isdigit(static_cast<uint8_t>(bytes[end])); ++end)
-      value = value * 10 + (bytes[end] - '0');
-    if (end > 1 && bytes[end] == '\r') {
-      bytes.remove_prefix(end + 2);
-      number = value;
-      return ParseStatus::kDone;
-    }
+  if (bytes.size() <= kDigitsMax + 2 || bytes[1] == '0') return 0;
+  size_t value = 0, end = 1;
+  for (; end <= kDigitsMax && absl::ascii_isdigit(static_cast<uint8_t>(bytes[end])); ++end)
+    value = value * 10 + static_cast<size_t>(bytes[end] - '0');
+  if (value == 0 || bytes[end] != '\r') return 0;
+  bytes.remove_prefix(end + 2);
+  return value;
+}
+
+// Parses the number on a line such as "$100", and leaves `number` empty if it is malformed.
+ParseStatus TakeNumberLine(std::string_view& bytes, std::optional<int64_t>& number) {
+  if (const size_t value = TakeShortNumber(bytes); value > 0) {
+    number = static_cast<int64_t>(value);
+    return ParseStatus::kDone;
   }
   std::string_view line;
   const ParseStatus status = TakeLine(bytes, line);
@@ -60,13 +64,15 @@ ParseStatus RequestParser::Next(std::string_view& bytes, std::vector<std::string
                          : bytes[0] == '*' ? TakeCount(bytes)
                                            : TakeInline(bytes);
     if (status != ParseStatus::kDone) return status;
+    TakeWholeArguments(bytes);
     // Continue while arguments are missing, as after a count line. Empty lines and empty arrays are
     // skipped.
     if (args_missing_ > 0 || args_taken_ == 0) continue;
     args_.resize(std::exchange(args_taken_, 0));
     std::swap(argv, args_);
     const auto is_large = [](const std::string& arg) { return arg.capacity() > kArgReusedMax; };
-    if (args_.size() > kArgsReservedMax || std::ranges::any_of(args_, is_large)) args_.clear();
+    if (args_.capacity() > kArgsReservedMax || std::ranges::any_of(args_, is_large))
+      args_ = std::vector<std::string>();
     return ParseStatus::kDone;
   }
   return ParseStatus::kNeedMore;
@@ -98,6 +104,24 @@ ParseStatus RequestParser::TakeCount(std::string_view& bytes) {
   args_.reserve(std::min(args_missing_, kArgsReservedMax));
   request_bytes_ = 0;
   return ParseStatus::kDone;
+}
+
+void RequestParser::TakeWholeArguments(std::string_view& bytes) {
+  for (std::string_view rest = bytes; args_missing_ > 0 && rest.starts_with('$'); bytes = rest) {
+    const size_t size = TakeShortNumber(rest);
+    const size_t request_bytes = request_bytes_ + size + sizeof(std::string);
+    if (size == 0 || size + 2 > rest.size()) return;
+    if (size > limits_.bulk_bytes_max || request_bytes > limits_.request_bytes_max) return;
+    if (args_taken_ == args_.size()) {
+      args_.emplace_back(rest.data(), size);
+    } else {
+      Overwrite(args_[args_taken_], {rest.data(), size});
+    }
+    rest.remove_prefix(size + 2);
+    request_bytes_ = request_bytes;
+    ++args_taken_;
+    --args_missing_;
+  }
 }
 
 ParseStatus RequestParser::TakeArgument(std::string_view& bytes) {

@@ -51,6 +51,9 @@ class RequestParser {
   ParseStatus TakeArgument(std::string_view& bytes);
   ParseStatus TakeBulkHeader(std::string_view& bytes);
   ParseStatus TakeBulkBytes(std::string_view& bytes);
+  // Takes the next arguments as long as they are complete and valid. This is the fast path, which
+  // leaves all other input to TakeArgument.
+  void TakeWholeArguments(std::string_view& bytes);
   ParseStatus Fail(std::string_view what);
 
   RequestLimits limits_;

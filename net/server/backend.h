@@ -42,8 +42,9 @@ class Backend {
   virtual ~Backend() = default;
 
   // Executes `request` on the shard of its object and passes the result to `done`. The requests of
-  // one connection to one object take effect in the order of the calls.
-  virtual void Submit(Request request, ResultFn done) = 0;
+  // one connection to one object take effect in the order of the calls. Afterwards `request` may
+  // hold buffers for reuse, as with ShardService::Submit.
+  virtual void Submit(Request&& request, ResultFn&& done) = 0;
   virtual void Snapshot(SnapshotFn done) = 0;
   // Receives the number of keys in the whole cluster, or nullopt if too few nodes have answered.
   using CountFn = absl::AnyInvocable<void(std::optional<uint64_t> keys) &&>;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/decision.h"
+#include "core/base/overwrite.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
@@ -24,6 +25,10 @@ using model::Reply;
 
 // Pump yields to other connections after this time. Keyless scripts run inline and may be slow.
 constexpr Duration kPumpMax = Milliseconds(20);
+constexpr size_t kSlowLogKeyBytesMax = 128;
+constexpr size_t kSparePendingMax = 4096;
+// An idle connection keeps room for at most this many arguments.
+constexpr size_t kIdleArgsMax = 64;
 // A command on many objects becomes one request per object. Each takes about this much memory.
 constexpr uint64_t kBytesOfRequest = 2 << 10;
 
@@ -41,6 +46,13 @@ bool LoadsStore(const ServerCommand& command) {
   constexpr std::string_view kNames[] = {"exec",  "watch",     "keys",     "scan",
                                          "hscan", "randomkey", "flushall", "flushdb"};
   return std::ranges::find(kNames, command.name) != std::end(kNames);
+}
+
+std::unique_ptr<PendingCommand> NewPending(ServerCore& core) {
+  if (core.spare_pending.empty()) return std::make_unique<PendingCommand>();
+  std::unique_ptr<PendingCommand> pending = std::move(core.spare_pending.back());
+  core.spare_pending.pop_back();
+  return pending;
 }
 
 }  // namespace
@@ -152,6 +164,7 @@ void Connection::Pump() {
     if (status == ParseStatus::kNeedMore) {
       held_back_ = false;
       turn_left_ = 0;
+      if (argv_.capacity() > kIdleArgsMax) argv_ = std::vector<std::string>();
       CountReadAhead(0);
       return Read();
     }
@@ -160,7 +173,7 @@ void Connection::Pump() {
       if (MayLogFault())
         core_->log->info("client {}: {}; closing", session_.address, parser_.error().text);
       silent_ = false;
-      Fill(Reserve(), parser_.error());
+      Fill(Reserve(), Reply(parser_.error()));
       session_.closing = true;
       break;
     }
@@ -233,9 +246,10 @@ void Connection::Run(std::vector<std::string>& argv) {
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
   if (PLANTED_BUG(kRequestNameKept) && id.client != ClientId(0)) session_.request_id = id;
   if (turned_away_) return TurnAway();
-  auto parsed = ParseClientCommand(*core_, std::move(argv));
-  if (auto* error = std::get_if<Reply>(&parsed)) return Fill(Reserve(), std::move(*error));
-  RunData(std::move(std::get<model::Command>(parsed)), id);
+  Request& request = core_->next_request;
+  request.id = id;
+  RunData(argv, request);
+  ReleaseLargeBuffers(request);
 }
 
 // Refuses the current command. This must be cheap, because it takes time from admitted clients.
@@ -265,17 +279,24 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
   Fill(Reserve(), *std::move(reply));
 }
 
-void Connection::RunData(model::Command command, const RequestId& id) {
-  session_.last_command_name = command.spec->name;
+void Connection::RunData(std::vector<std::string>& argv, Request& request) {
+  request.commands.resize(1);
+  model::Command& command = request.commands[0];
+  if (auto reply = ParseClientCommand(*core_, argv, command))
+    return Fill(Reserve(), *std::move(reply));
+  Overwrite(session_.last_command_name, command.spec->name);
   loads_ = true;
   const auto object = CommonObject(command);
-  if (object.has_value()) {
-    if (auto moved = MovedError(core_->options, core_->node, *object)) {
-      return Fill(Reserve(), *std::move(moved));
-    }
-    if (!core_->backend->QuorumReachable(*object)) return Fill(Reserve(), ClusterDownError());
-    return Submit(std::move(command), *object, id);
+  if (!object.has_value()) return RunOnManyObjects(command, request.id);
+  if (auto moved = MovedError(core_->options, core_->node, *object)) {
+    return Fill(Reserve(), *std::move(moved));
   }
+  if (!core_->backend->QuorumReachable(*object)) return Fill(Reserve(), ClusterDownError());
+  Overwrite(request.object, *object);
+  Submit(request);
+}
+
+void Connection::RunOnManyObjects(const model::Command& command, const RequestId& id) {
   if (!core_->options.fan_out || !CanFanOut(command) || id.client != ClientId(0)) {
     return Fill(Reserve(), CrossSlotError());
   }
@@ -293,47 +314,52 @@ void Connection::RunData(model::Command command, const RequestId& id) {
   FanOut(*core_->backend, command, session_.id, Defer(bytes));
 }
 
-void Connection::Submit(model::Command command, std::string_view object, const RequestId& id) {
-  Request request;
-  request.object = object;
+void Connection::Submit(Request& request) {
+  const model::Command& command = request.commands[0];
+  const RequestId& id = request.id;
   request.connection = MUTATE(kPipelineUnordered, session_.id, 0);
-  request.id = id;
   // A retry does not block: only the log knows whether the first attempt took the last element.
   const bool takes_again = id.client != ClientId(0) && !id.first && command.MayWrite();
   const bool may_wait = command.WaitMs().has_value() && !takes_again;
-  Begun begun{session_.last_command, std::string(command.spec->name), std::string(command.Key(0))};
-  request.commands.push_back(std::move(command));
   DECISION(request.object, "submits {} of connection {}, in the order of connection {}", request,
            session_.id, request.connection);
   if (may_wait) return SubmitWaiting(std::move(request));
-  begun.bytes = BytesOf(request);
-  core_->admission->Begin(share_, begun.bytes);
-  core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve(),
-                                              begun = std::move(begun)](Result result) {
-    self->OnAnswered(begun);
-    self->Finish(ticket, std::move(result));
-  });
+  std::unique_ptr<PendingCommand> pending = NewPending(*core_);
+  pending->arrived = session_.last_command;
+  pending->name = command.spec->name;
+  Overwrite(pending->key, command.Key(0).substr(0, kSlowLogKeyBytesMax));
+  pending->bytes = BytesOf(request);
+  pending->reply_ticket = Reserve();
+  core_->admission->Begin(share_, pending->bytes);
+  auto done = [self = Ptr(this), pending = std::move(pending)](Result&& result) mutable {
+    ServerCore& core = *self->core_;
+    core.admission->End(self->share_, pending->bytes);
+    self->OnAnswered(*pending);
+    self->Finish(pending->reply_ticket, std::move(result));
+    if (core.spare_pending.size() < kSparePendingMax)
+      core.spare_pending.push_back(std::move(pending));
+  };
+  static_assert(sizeof(done) <= 2 * sizeof(void*), "ResultFn would allocate");
+  core_->backend->Submit(std::move(request), std::move(done));
 }
 
-void Connection::OnAnswered(const Begun& begun) {
-  if (begun.loads) core_->admission->End(share_, begun.bytes);
+void Connection::OnAnswered(const PendingCommand& pending) {
   if (held_back_ && !closed_) SchedulePump();
-  NoteIfSlow(begun);
+  NoteIfSlow(pending);
 }
 
-void Connection::NoteIfSlow(const Begun& begun) {
-  const Duration took = core_->clock->Now() - begun.at;
+void Connection::NoteIfSlow(const PendingCommand& pending) {
+  const Duration took = core_->clock->Now() - pending.arrived;
   const Duration threshold = core_->shared->slow_above;
   if (threshold < Duration() || took <= threshold) return;
-  constexpr size_t kShownMax = 128;
   const auto slow_log = core_->shared->slow_log.Lock();
   SlowCommand* const command = slow_log->Add();
   if (command == nullptr) return;
   command->unix_s = core_->clock->WallNow().ms / 1000;
   command->took = took;
-  command->words.resize(begun.key.empty() ? 1 : 2);
-  command->words[0] = begun.name;
-  if (!begun.key.empty()) command->words[1].assign(begun.key, 0, kShownMax);
+  command->words.resize(pending.key.empty() ? 1 : 2);
+  command->words[0] = pending.name;
+  if (!pending.key.empty()) command->words[1] = pending.key;
   command->client = session_.address;
   command->client_name = session_.name;
 }
@@ -354,7 +380,7 @@ void Connection::SubmitWaiting(Request request) {
   });
 }
 
-void Connection::Finish(ReplyQueue::Ticket ticket, Result result) {
+void Connection::Finish(ReplyQueue::Ticket ticket, Result&& result) {
   if (closed_) return;
   if (result.outcome == Outcome::kOk) return Fill(ticket, std::move(result.replies.at(0)));
   Fill(ticket, OutcomeError(result, core_->backend->QuorumReachable()));
@@ -362,9 +388,10 @@ void Connection::Finish(ReplyQueue::Ticket ticket, Result result) {
 
 Answer Connection::Defer(uint64_t bytes) {
   if (loads_) core_->admission->Begin(share_, bytes);
-  Begun begun{session_.last_command, session_.last_command_name, {}, loads_, bytes};
-  return [self = Ptr(this), ticket = Reserve(), begun = std::move(begun)](Reply reply) {
-    self->OnAnswered(begun);
+  return [self = Ptr(this), ticket = Reserve(), arrived = session_.last_command,
+          name = session_.last_command_name, loads = loads_, bytes](Reply reply) {
+    if (loads) self->core_->admission->End(self->share_, bytes);
+    self->OnAnswered({arrived, name});
     if (!self->closed_) self->Fill(ticket, std::move(reply));
   };
 }
@@ -390,11 +417,10 @@ ReplyQueue::Ticket Connection::Reserve() {
                           silent_);
 }
 
-void Connection::Fill(ReplyQueue::Ticket ticket, Reply reply) {
-  const bool waited = MustWait();
+void Connection::Fill(ReplyQueue::Ticket ticket, Reply&& reply) {
+  const bool waited = !pump_scheduled_ && MustWait();
   if (reply.kind == Reply::Kind::kError) ++core_->counters.errors;
-  replies_.Fill(ticket, std::move(reply));
-  replies_.Write(out_);
+  replies_.Fill(ticket, std::move(reply), out_);
   ScheduleFlush();
   if (waited) SchedulePump();
 }

@@ -59,16 +59,6 @@ class Connection final
   size_t in_flight() const override { return replies_.size(); }
 
  private:
-  // A command that is not answered yet.
-  struct Begun {
-    Instant at;
-    std::string name;
-    std::string key;
-    // Whether the command puts load on the store, and so counts towards the admission limits.
-    bool loads = true;
-    uint64_t bytes = 0;
-  };
-
   void Read();
   void ReadAhead();
   void CountReadAhead(size_t bytes);
@@ -82,16 +72,18 @@ class Connection final
   void Run(std::vector<std::string>& argv);
   void TurnAway();
   void RunServer(const ServerCommand& command, const std::vector<std::string>& argv);
-  void RunData(model::Command command, const RequestId& id);
-  void Submit(model::Command command, std::string_view object, const RequestId& id);
+  // Parses the data command in `argv` into `request`, and starts it.
+  void RunData(std::vector<std::string>& argv, Request& request);
+  void RunOnManyObjects(const model::Command& command, const RequestId& id);
+  void Submit(Request& request);
   void SubmitWaiting(Request request);
   Answer Defer(uint64_t bytes);
 
   ReplyQueue::Ticket Reserve();
-  void Fill(ReplyQueue::Ticket ticket, model::Reply reply);
-  void Finish(ReplyQueue::Ticket ticket, Result result);
-  void OnAnswered(const Begun& begun);
-  void NoteIfSlow(const Begun& begun);
+  void Fill(ReplyQueue::Ticket ticket, model::Reply&& reply);
+  void Finish(ReplyQueue::Ticket ticket, Result&& result);
+  void OnAnswered(const PendingCommand& pending);
+  void NoteIfSlow(const PendingCommand& pending);
   void SchedulePump();
 
   void ScheduleFlush();

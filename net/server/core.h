@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "absl/container/btree_map.h"
@@ -94,6 +95,17 @@ struct ServerCounters {
 // avoid false sharing.
 inline constexpr size_t kCacheLine = 64;
 
+// What a connection remembers about a command that is not answered yet.
+struct PendingCommand {
+  Instant arrived;
+  // The command's name and the beginning of its first key, for the slow log.
+  std::string_view name;
+  std::string key = {};
+  // The size that the command counts towards the admission limits.
+  uint64_t bytes = 0;
+  uint64_t reply_ticket = 0;
+};
+
 struct SharedState;
 
 // The state of one event loop. Only that loop may use it (see loops.h), except for the last group
@@ -117,6 +129,10 @@ struct alignas(kCacheLine) ServerCore {
   absl::btree_set<uint64_t> monitors;  // ids of the clients that ran MONITOR
   // The position in the key space at which the next RANDOMKEY starts to read.
   KeyPosition random_from;
+  // Connections build each request here. It holds the buffers that Backend::Submit gave back.
+  Request next_request;
+  // The records of answered commands, which are kept for reuse.
+  std::vector<std::unique_ptr<PendingCommand>> spare_pending;
 
   SharedState* shared = nullptr;
   size_t thread = 0;  // index of this core in SharedState::cores

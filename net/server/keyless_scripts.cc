@@ -24,12 +24,14 @@ int64_t NextKeylessTimeUs(ServerCore& core) {
 
 }  // namespace
 
-std::variant<model::Command, model::Reply> ParseClientCommand(ServerCore& core,
-                                                              std::vector<std::string> argv) {
-  const bool no_keys = argv.size() > 2 && argv[2] == "0";
+std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std::string>& argv,
+                                               model::Command& command) {
+  const bool no_keys = argv.size() > 2 && std::string_view(argv[2]) == "0";
   const model::CommandSpec* const spec = no_keys ? model::FindCommand(argv[0]) : nullptr;
   if (spec == nullptr || spec->group != model::CommandGroup::kScripting) {
-    return model::ParseCommand(std::move(argv));
+    std::optional<model::Reply> error = model::ParseCommandInto(argv, command);
+    if (error.has_value()) argv.clear();  // The arguments may be large.
+    return error;
   }
   argv.erase(argv.begin());
   const int64_t time_us =

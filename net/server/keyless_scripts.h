@@ -2,8 +2,8 @@
 #ifndef PAXOSSTORE_NET_SERVER_KEYLESS_SCRIPTS_H_
 #define PAXOSSTORE_NET_SERVER_KEYLESS_SCRIPTS_H_
 
+#include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "core/model/command.h"
@@ -12,11 +12,12 @@ namespace paxosstore::net {
 
 struct ServerCore;
 
-// Parses `argv` into a command, or returns an error reply. A script without keys is run at once,
-// and its reply is returned instead. Such a script gets a fresh random seed, and a wall-clock time
-// later than that of all earlier ones at this node. `core` is that of the calling loop.
-std::variant<model::Command, model::Reply> ParseClientCommand(ServerCore& core,
-                                                              std::vector<std::string> argv);
+// Parses `argv` into `command` as model::ParseCommandInto does, or returns an error reply. A script
+// without keys is run at once, and its reply is returned instead. Such a script gets a fresh random
+// seed, and a wall-clock time later than that of all earlier ones at this node. `core` is that of
+// the calling loop.
+std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std::string>& argv,
+                                               model::Command& command);
 
 }  // namespace paxosstore::net
 

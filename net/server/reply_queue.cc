@@ -16,50 +16,54 @@ constexpr size_t kWriteBytes = size_t{256} << 10;
 }  // namespace
 
 ReplyQueue::Ticket ReplyQueue::Reserve(RespVersion version, bool silent) {
-  slots_.push_back({{}, version, silent, false, 0, {}});
-  return first_ + slots_.size() - 1;
+  Slot& slot = slots_.emplace_back();
+  slot.version = version;
+  slot.silent = silent;
+  return next_++;
 }
 
-void ReplyQueue::Fill(Ticket ticket, model::Reply reply) {
+void ReplyQueue::Fill(Ticket ticket, model::Reply&& reply, std::string& out) {
   if (PLANTED_BUG(kRepliesInOrderOfCompletion))
     ticket = first_ + (std::ranges::find(slots_, false, &Slot::ready) - slots_.begin());
   DECISION_IF(slots_.size() > 1, kWholeNode,
               "puts {} into place {} of a connection's replies; places {} to {} are open", reply,
               ticket, first_, first_ + slots_.size() - 1);
   CHECK_GE(ticket, first_);
-  CHECK_LT(ticket - first_, slots_.size());
+  CHECK_LT(ticket, next_);
   Slot& slot = slots_[ticket - first_];
   CHECK(!slot.ready);
   slot.ready = true;
-  if (slot.silent) return;
-  slot.bytes = EncodedBytes(reply);
-  ready_bytes_ += slot.bytes;
-  slot.reply = std::move(reply);
+  if (slot.silent) return Write(out);
+  const size_t bytes = EncodedBytes(reply);
+  if (bytes >= kWriteBytes) {
+    slot.long_reply =
+        std::make_unique<LongReply>(LongReply{ReplyWriter(std::move(reply), slot.version), bytes});
+    ready_bytes_ += bytes;
+  } else if (ticket == first_ && out.size() < kWriteBytes) {
+    AppendReply(reply, slot.version, out);
+    slots_.pop_front();
+    ++first_;
+  } else {
+    slot.bytes.reserve(bytes);
+    AppendReply(reply, slot.version, slot.bytes);
+    ready_bytes_ += slot.bytes.size();
+  }
+  Write(out);
 }
 
 void ReplyQueue::Write(std::string& out) {
   while (!slots_.empty() && slots_.front().ready && out.size() < kWriteBytes) {
     Slot& front = slots_.front();
-    if (!front.silent && !Write(front, out)) return;
-    out += front.behind;
-    ready_bytes_ -= front.bytes + front.behind.size();
+    if (front.long_reply != nullptr) {
+      front.long_reply->writer.Write(kWriteBytes, out);
+      if (!front.long_reply->writer.done()) return;
+      ready_bytes_ -= front.long_reply->bytes;
+    }
+    out += front.bytes;
+    ready_bytes_ -= front.bytes.size();
     slots_.pop_front();
     ++first_;
   }
-}
-
-bool ReplyQueue::Write(Slot& slot, std::string& out) {
-  if (!writer_.has_value()) {
-    if (slot.bytes < kWriteBytes) {
-      AppendReply(slot.reply, slot.version, out);
-      return true;
-    }
-    writer_.emplace(std::move(slot.reply), slot.version);
-  }
-  writer_->Write(kWriteBytes, out);
-  if (!writer_->done()) return false;
-  writer_.reset();
-  return true;
 }
 
 void ReplyQueue::Push(std::string message, std::string& out) {
@@ -69,7 +73,7 @@ void ReplyQueue::Push(std::string message, std::string& out) {
     last = &slot;
   }
   if (last != nullptr) ready_bytes_ += message.size();
-  (last == nullptr ? out : last->behind) += message;
+  (last == nullptr ? out : last->bytes) += message;
 }
 
 }  // namespace paxosstore::net

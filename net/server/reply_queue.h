@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <optional>
+#include <memory>
 #include <string>
 
 #include "core/model/reply.h"
@@ -21,36 +21,37 @@ class ReplyQueue {
   // Reserves the slot for the next reply. If `silent` is true, the reply is dropped when it is
   // ready.
   Ticket Reserve(RespVersion version, bool silent);
-  // Stores the reply in the slot that `ticket` names.
+  // Stores the reply in the slot that `ticket` names, and then does what Write does.
   // REQUIRES: the slot is reserved and not filled yet.
-  void Fill(Ticket ticket, model::Reply reply);
+  void Fill(Ticket ticket, model::Reply&& reply, std::string& out);
   // Appends to `out` the encoded replies that are ready in command order, until `out` has about the
   // size of one socket write. Call this again when `out` has been sent.
   void Write(std::string& out);
   // Adds a message that is not a reply to a command. It follows all replies that can be sent now.
   void Push(std::string message, std::string& out);
   // The number of reserved slots whose replies have not been appended yet.
-  size_t size() const { return slots_.size(); }
+  size_t size() const { return next_ - first_; }
   // The approximate size of the replies and messages that are ready but not appended yet.
   size_t ready_bytes() const { return ready_bytes_; }
 
  private:
+  // A reply that is too long for one socket write, and so is encoded in parts.
+  struct LongReply {
+    ReplyWriter writer;
+    size_t bytes;
+  };
   struct Slot {
-    model::Reply reply;
     RespVersion version;
     bool silent;
-    bool ready;
-    size_t bytes = 0;
-    std::string behind;  // pushed messages that follow this reply
+    bool ready = false;
+    std::unique_ptr<LongReply> long_reply = nullptr;
+    // The encoded reply unless it is long, and then the pushed messages that follow it.
+    std::string bytes = {};
   };
-
-  // Appends the slot's reply, or its next part. Returns true if the reply is now complete.
-  bool Write(Slot& slot, std::string& out);
 
   std::deque<Slot> slots_;
   Ticket first_ = 0;  // the ticket of slots_.front()
-  // The encoder of the first slot's reply; set only while that reply is partly written.
-  std::optional<ReplyWriter> writer_;
+  Ticket next_ = 0;
   size_t ready_bytes_ = 0;
 };
 

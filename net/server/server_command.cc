@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <charconv>
 
-#include "absl/container/flat_hash_map.h"
 #include "absl/strings/ascii.h"
 #include "core/base/planted_bug.h"
 #include "core/model/errors.h"
+#include "core/model/name_map.h"
 
 namespace paxosstore::net {
 
@@ -63,22 +63,13 @@ std::optional<int64_t> ParseInteger(std::string_view text) {
   return value;
 }
 
-// This runs for every command, including data commands, so it is one hash lookup with a lower-case
-// copy of the name that needs no allocation.
 const ServerCommand* FindServerCommand(std::string_view name) {
   static const auto* const table = [] {
-    auto* built = new absl::flat_hash_map<std::string, const ServerCommand*>();
-    for (const ServerCommand& command : AllServerCommands()) {
-      built->emplace(std::string(command.name), &command);
-    }
+    auto* built = new model::NameMap<ServerCommand>();
+    for (const ServerCommand& command : AllServerCommands()) built->Add(command);
     return built;
   }();
-  constexpr size_t kLongestName = 15;
-  if (name.size() > kLongestName) return nullptr;
-  std::string lower(name);
-  absl::AsciiStrToLower(&lower);
-  const auto found = table->find(lower);
-  return found == table->end() ? nullptr : found->second;
+  return table->Find(name);
 }
 
 // A short PUBLISH that follows another PUBLISH is not a barrier: consecutive ones stay in order

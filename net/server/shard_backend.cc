@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "net/server/batch_channel.h"
 
 namespace paxosstore::net {
 
@@ -99,6 +100,47 @@ struct CountJoin {
 
 }  // namespace
 
+// Submits requests to a shard on another loop. The callbacks stay on the home loop, and a request
+// carries only the index of its callback.
+class ShardBackend::RemoteShard {
+ public:
+  RemoteShard(Executor* home, const Slice& slice)
+      : router_(slice.router),
+        requests_(slice.executor, [this](auto& item) { OnRequest(item.first, item.second); }),
+        results_(home, [this](auto& item) { OnResult(item.first, item.second); }) {}
+
+  void Submit(Request&& request, ResultFn&& done) {
+    if (free_.empty()) {
+      free_.push_back(callbacks_.size());
+      callbacks_.emplace_back();
+    }
+    const size_t index = free_.back();
+    free_.pop_back();
+    callbacks_[index] = std::move(done);
+    requests_.Send(index, std::move(request));
+  }
+
+ private:
+  // This is the only method that runs on the shard's loop.
+  void OnRequest(size_t index, Request& request) {
+    router_->Submit(std::move(request),
+                    [this, index](Result&& result) { results_.Send(index, std::move(result)); });
+  }
+
+  void OnResult(size_t index, Result& result) {
+    ResultFn done = std::move(callbacks_[index]);
+    free_.push_back(index);
+    std::move(done)(std::move(result));
+  }
+
+  Router* const router_;
+  BatchChannel<std::pair<size_t, Request>> requests_;
+  BatchChannel<std::pair<size_t, Result>> results_;
+  std::vector<ResultFn> callbacks_;
+  // The indexes of the unused entries of `callbacks_`.
+  std::vector<size_t> free_;
+};
+
 ShardBackend::ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices,
                            const ShardOptions& options)
     : placement_(placement),
@@ -106,10 +148,15 @@ ShardBackend::ShardBackend(const Placement* placement, Executor* home, std::vect
       slices_(std::move(slices)),
       queue_max_(std::min(options.queue_total_max, options.queue_per_object_max)) {
   CHECK_EQ(slices_.size(), placement_->shards());
+  for (const Slice& slice : slices_)
+    remote_.push_back(slice.executor == home ? nullptr
+                                             : std::make_unique<RemoteShard>(home, slice));
 }
 
-const ShardBackend::Slice& ShardBackend::SliceOf(std::string_view object) const {
-  return slices_[placement_->ShardOfObject(object).value()];
+ShardBackend::~ShardBackend() = default;
+
+uint32_t ShardBackend::ShardOf(std::string_view object) const {
+  return slices_.size() == 1 ? 0 : placement_->ShardOfObject(object).value();
 }
 
 template <typename Ask, typename AllDone>
@@ -132,15 +179,10 @@ void ShardBackend::AskAll(Ask ask, AllDone done) {
   }
 }
 
-void ShardBackend::Submit(Request request, ResultFn done) {
-  const Slice& slice = SliceOf(request.object);
-  if (slice.executor == home_) {
-    return slice.router->Submit(std::move(request), std::move(done));
-  }
-  slice.executor->Post([router = slice.router, request = std::move(request),
-                        done = PostedTo(home_, std::move(done))]() mutable {
-    router->Submit(std::move(request), std::move(done));
-  });
+void ShardBackend::Submit(Request&& request, ResultFn&& done) {
+  const uint32_t shard = ShardOf(request.object);
+  if (remote_[shard] != nullptr) return remote_[shard]->Submit(std::move(request), std::move(done));
+  slices_[shard].router->Submit(std::move(request), std::move(done));
 }
 
 void ShardBackend::StopWaiting(const std::string& object, uint64_t waiter, bool with_error) {

@@ -1,10 +1,11 @@
 // The shards of the cluster as the Backend of one loop. Each shard runs on the loop of some thread.
-// A request for a shard on the same loop is a direct call. A request for another shard is posted to
-// its loop, and the result is posted back.
+// A request for a shard on the same loop is a direct call. Requests for another shard go to its
+// loop in batches, and so do the results on their way back.
 #ifndef PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 #define PAXOSSTORE_NET_SERVER_SHARD_BACKEND_H_
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "core/cluster/placement.h"
@@ -33,8 +34,9 @@ class ShardBackend : public Backend {
   // the backend, and may be destroyed only when no loop runs.
   ShardBackend(const Placement* placement, Executor* home, std::vector<Slice> slices,
                const ShardOptions& options);
+  ~ShardBackend() override;
 
-  void Submit(Request request, ResultFn done) override;
+  void Submit(Request&& request, ResultFn&& done) override;
   void Recover(std::optional<std::string> object, RecoverFn done) override;
   void Memberships(MembershipsFn done) override;
   void TakeStep(uint32_t shard, StepFn step,
@@ -50,7 +52,10 @@ class ShardBackend : public Backend {
   bool QuorumReachable() const override;
 
  private:
-  const Slice& SliceOf(std::string_view object) const;
+  class RemoteShard;
+
+  uint32_t ShardOf(std::string_view object) const;
+  const Slice& SliceOf(std::string_view object) const { return slices_[ShardOf(object)]; }
   // Runs `ask(slice)` on each shard's loop, and `done` with all answers on `home_`.
   template <typename Ask, typename AllDone>
   void AskAll(Ask ask, AllDone done);
@@ -58,6 +63,8 @@ class ShardBackend : public Backend {
   const Placement* placement_;
   Executor* home_;
   std::vector<Slice> slices_;
+  // This has an entry for each shard, which is null if the shard runs on `home_`.
+  std::vector<std::unique_ptr<RemoteShard>> remote_;
   uint32_t queue_max_;
 };
 

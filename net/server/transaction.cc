@@ -35,12 +35,12 @@ std::variant<Transaction::Queued, Reply> Parse(ServerCore& core, std::vector<std
   const model::CommandSpec* const spec = model::FindCommand(argv[0]);
   const bool is_script = spec != nullptr && spec->group == model::CommandGroup::kScripting &&
                          ArityFits(*spec, argv.size());
-  auto parsed = ParseClientCommand(core, std::move(argv));
-  if (auto* reply = std::get_if<Reply>(&parsed)) {
+  model::Command command;
+  if (std::optional<Reply> reply = ParseClientCommand(core, argv, command)) {
     if (reply->kind == Reply::Kind::kError && !is_script) return std::move(*reply);
     return Transaction::Queued{std::nullopt, {}, std::move(*reply)};
   }
-  return Transaction::Queued{std::get<model::Command>(std::move(parsed)), {}, {}};
+  return Transaction::Queued{std::move(command), {}, {}};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "storage/posix/posix_disk.h"
 #include "storage/posix/posix_error.h"
@@ -37,6 +38,9 @@ class ReadOnlyFile : public File {
   absl::Status WriteAt(uint64_t, std::string_view) override { return Refusal(path_); }
   absl::Status Truncate(uint64_t) override { return Refusal(path_); }
   void Sync(Done) override {}
+  void ReadAsync(uint64_t, uint64_t, ReadDone) override {
+    CHECK_MSG(false, "a read-only disk has no executor");
+  }
 
   absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
     ASSIGN_OR_RETURN(const uint64_t size, Size());

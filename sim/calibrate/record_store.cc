@@ -53,6 +53,12 @@ class RecordingDisk : public Disk {
     absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
       return file_->ReadAt(offset, length, out);
     }
+    bool TryReadAt(uint64_t offset, uint64_t length, std::string* out) override {
+      return file_->TryReadAt(offset, length, out);
+    }
+    void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
+      file_->ReadAsync(offset, length, std::move(done));
+    }
     absl::StatusOr<uint64_t> Size() const override { return file_->Size(); }
     absl::Status Truncate(uint64_t size) override {
       play_->push_back({.kind = DiskStep::Kind::kTruncate, .file = number_, .offset = size});

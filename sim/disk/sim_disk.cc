@@ -1,6 +1,7 @@
 #include "sim/disk/sim_disk.h"
 
 #include <algorithm>
+#include <list>
 #include <sstream>
 #include <utility>
 
@@ -253,6 +254,7 @@ class SimDisk::OpenFile : public File {
             }) {}
 
   ~OpenFile() override {
+    for (const TimerId read : reads_) disk_->model_->queue_->Cancel(read);
     if (emptied_ && disk_->Check().ok()) Journal(Ext4Journal::Change::kAllocation);
   }
 
@@ -279,6 +281,31 @@ class SimDisk::OpenFile : public File {
     // A misdirected read returns as many bytes as the correct read would.
     if (from != offset) out->resize(offset < size() ? std::min(length, size() - offset) : 0);
     return absl::OkStatus();
+  }
+
+  bool TryReadAt(uint64_t offset, uint64_t length, std::string* out) override {
+    DiskModel& model = *disk_->model_;
+    return disk_->Check().ok() &&
+           !model.Choose(purposes::kDiskRead).Chance(model.options_.cache_misses) &&
+           File::TryReadAt(offset, length, out);
+  }
+
+  // The bytes are read at the completion, so they show everything that was overwritten meanwhile.
+  void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
+    if (!disk_->Check().ok()) return;
+    DiskModel& model = *disk_->model_;
+    RandomStream stream = model.Choose(purposes::kDiskRead);
+    const Duration takes = Sample(model.options_.sync_latency, stream) + model.options_.read_delay;
+    const auto read = reads_.emplace(reads_.end());
+    auto complete = [this, read, offset, length, done = std::move(done)]() mutable {
+      reads_.erase(read);
+      std::string bytes;
+      const absl::Status status = ReadAt(offset, length, &bytes);
+      if (!status.ok()) return std::move(done)(status);
+      std::move(done)(std::move(bytes));
+    };
+    *read = model.queue_->Schedule(std::max(model.stalled_until_, model.queue_->now() + takes),
+                                   model.actor_, EventKind::kSync, std::move(complete));
   }
 
   absl::StatusOr<uint64_t> Size() const override {
@@ -331,7 +358,8 @@ class SimDisk::OpenFile : public File {
   SimDisk* const disk_;
   const SimDirectory::FilePtr file_;
   PendingSyncs syncs_;
-  bool emptied_ = false;  // whether ext4 allocates the file's blocks when it is closed
+  std::list<TimerId> reads_;  // the events that complete the asynchronous reads
+  bool emptied_ = false;      // whether ext4 allocates the file's blocks when it is closed
 };
 
 SimDisk::SimDisk(DiskModel* model)

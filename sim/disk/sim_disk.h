@@ -45,7 +45,8 @@ inline constexpr Purpose kSyncTime("sync time", 5);
 inline constexpr Purpose kCrashNames("crash names", 6);
 inline constexpr Purpose kCrashPages("crash pages", 7);
 inline constexpr Purpose kFailedSync("failed sync", 8);
-// Whether a read fails, or returns the bytes of another place.
+// Whether a read misses the page cache and how long it then takes, and whether it fails or returns
+// the bytes of another place.
 inline constexpr Purpose kDiskRead("disk read", 9);
 // Where a misdirected write lands, or after how many bytes a disk is full.
 inline constexpr Purpose kStrayWrite("stray write", 10);
@@ -84,6 +85,10 @@ struct DiskOptions {
   uint32_t other_files_per_rot = 1;
   // The profile must not change during a run.
   DiskProfile profile = DiskProfile::kStrict;
+  // The fraction of calls of File::TryReadAt that miss the page cache.
+  Ratio cache_misses{1, 4};
+  // File::ReadAsync takes a sample of `sync_latency`, plus this time.
+  Duration read_delay = {};
 };
 
 // Counts the operations and faults of one simulated disk since the start of the run.
@@ -191,7 +196,8 @@ class DiskModel {
 
   void set_options(const DiskOptions& options) { options_ = options; }
   const DiskOptions& options() const { return options_; }
-  // Stalls the disk: syncs that are requested from now on do not complete before `until`.
+  // Stalls the disk: syncs and asynchronous reads that are requested from now on do not complete
+  // before `until`.
   void StallUntil(Instant until);
   // Cancels faults that have not happened yet, ends a stall, and frees space. Existing damage
   // stays.

@@ -23,7 +23,7 @@ enum class EventKind : uint8_t {
   kPost,    // work posted with Executor::Post runs
   kTimer,   // a timer set with Executor::After fires
   kFrame,   // a message arrives
-  kSync,    // a sync of a file or directory completes
+  kSync,    // a disk completes a sync or an asynchronous read
   kClient,  // a simulated client acts
   kFault,   // a fault begins or ends
   kWorld,   // any other event that the simulator itself schedules

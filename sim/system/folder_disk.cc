@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/file_system.h"
 
@@ -12,12 +13,13 @@ absl::Status RefusedAsReadOnly() { return absl::FailedPreconditionError("the dis
 
 // Returns a completion that passes its status to `done` on the executor, unless `executor` has been
 // destroyed by then.
-Done CompleteOn(const std::shared_ptr<Executor*>& executor, Done done) {
-  return [weak = std::weak_ptr(executor), done = std::move(done)](absl::Status status) mutable {
+template <typename Completion>
+Completion CompleteOn(const std::shared_ptr<Executor*>& executor, Completion done) {
+  return [weak = std::weak_ptr(executor), done = std::move(done)](auto result) mutable {
     const std::shared_ptr<Executor*> target = weak.lock();
     if (target == nullptr) return;
-    (*target)->Post([weak, done = std::move(done), status = std::move(status)]() mutable {
-      if (!weak.expired()) std::move(done)(std::move(status));
+    (*target)->Post([weak, done = std::move(done), result = std::move(result)]() mutable {
+      if (!weak.expired()) std::move(done)(std::move(result));
     });
   };
 }
@@ -34,6 +36,13 @@ class FolderFile : public File {
   }
   absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
     return file_->ReadAt(offset, length, out);
+  }
+  bool TryReadAt(uint64_t offset, uint64_t length, std::string* out) override {
+    return file_->TryReadAt(offset, length, out);
+  }
+  void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
+    CHECK(!read_only());
+    file_->ReadAsync(offset, length, CompleteOn(executor_, std::move(done)));
   }
   absl::StatusOr<uint64_t> Size() const override { return file_->Size(); }
   absl::Status Truncate(uint64_t size) override {

@@ -91,7 +91,7 @@ struct Copier {
                      chosen, values, operations, events, timers, actor_machines, machines, zones)
   PAXSIM_COPY_FIELDS(TracedFailure, failure, node, object, entry, told, explanation, promise)
   PAXSIM_COPY_FIELDS(TracedMessage, sent, ended, end, duplicate, from, to, object, entry, text,
-                     family, background)
+                     family, background, shares_frame)
   PAXSIM_COPY_FIELDS(TracedNode, at, node, state, why)
   PAXSIM_COPY_FIELDS(TracedFault, at, injects, nodes, text)
   PAXSIM_COPY_FIELDS(TracedState, at, node, where, object, chosen, chosen_value, entry, promised,

@@ -35,21 +35,25 @@ void Recorder::Install(Recorder* recorder) {
 void Recorder::OnFrame(FrameNumber number, NodeId from, NodeId to, const Frame& frame,
                        bool duplicate) {
   if (!AreNodes(from, to)) return;  // The messages of clients appear as parts of their operations.
-  open_frames_[number] = trace_->messages.size();
-  TracedMessage& message = trace_->messages.emplace_back();
-  message.sent = simulation_->moment();
-  message.duplicate = duplicate;
-  message.from = from;
-  message.to = to;
-  Describe(frame, &message);
+  for (const Frame& part : PartsOf(frame)) {
+    const bool shares_frame = open_frames_.contains(number);
+    open_frames_.emplace(number, trace_->messages.size());
+    TracedMessage& message = trace_->messages.emplace_back();
+    message.sent = simulation_->moment();
+    message.duplicate = duplicate;
+    message.shares_frame = shares_frame;
+    message.from = from;
+    message.to = to;
+    Describe(part, &message);
+  }
 }
 
 void Recorder::OnFrameEnd(FrameNumber number, FrameEnd end, bool travelled) {
-  const auto open = open_frames_.extract(number);
-  if (open.empty()) return;
-  TracedMessage& message = trace_->messages[open.mapped()];
-  message.end = end;
-  if (travelled) message.ended = simulation_->moment();
+  while (const auto open = open_frames_.extract(number)) {
+    TracedMessage& message = trace_->messages[open.mapped()];
+    message.end = end;
+    if (travelled) message.ended = simulation_->moment();
+  }
 }
 
 void Recorder::OnBlocked(NodeId from, NodeId to, bool blocked) {

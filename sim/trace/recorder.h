@@ -40,6 +40,8 @@ class Recorder : private NetworkObserver,
  protected:
   // Fills in the text of `*message`, and whatever else only the program knows about `frame`.
   virtual void Describe(const Frame& frame, TracedMessage* message) = 0;
+  // Returns the messages that `frame` carries. The trace shows each of them with the frame's fate.
+  virtual std::vector<Frame> PartsOf(const Frame& frame) { return {frame}; }
   // Called when a process of `node` that was running has ended.
   virtual void OnProcessEnded(NodeId) {}
 
@@ -67,7 +69,7 @@ class Recorder : private NetworkObserver,
   Simulation* const simulation_;
   Trace* const trace_;
   // The frames and syncs that have not ended, with their indexes in the trace.
-  std::map<FrameNumber, size_t> open_frames_;
+  std::multimap<FrameNumber, size_t> open_frames_;
   std::map<std::pair<ActorId, SyncNumber>, size_t> open_syncs_;
   std::map<ActorId, NodeId> owners_;            // the node of each disk
   std::map<NodeId, TracedNode::State> states_;  // the last recorded state of each node

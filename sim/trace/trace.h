@@ -44,6 +44,8 @@ struct TracedMessage {
   std::string family;
   // Whether stories leave the message out, such as a heartbeat or an acknowledgement of TCP.
   bool background = false;
+  // Whether the message travels in the same frame as the one before it in the trace.
+  bool shares_frame = false;
 };
 
 // The state of a node (down, starting, serving or paused) from `at` until the node's next

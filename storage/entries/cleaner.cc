@@ -184,22 +184,25 @@ void Cleaner::CopyIfKept(const RecordView& record, std::string_view object, Entr
            record.location.segment);
   scratch_.clear();
   EncodeKept({object, entry, value}, scratch_);
-  directory_->Keep(*found, {entry, log_->Append(RecordType::kKept, scratch_, Done())});
+  const KeptEntry copy = {entry, log_->Append(RecordType::kKept, scratch_, Done())};
+  hints_->NoteKept(*found, copy);
+  directory_->Keep(*found, copy);
 }
 
+// Most records are garbage, which the name alone reveals.
 absl::Status Cleaner::CopyState(const RecordView& record) {
+  Directory::Object* const object = directory_->Find(ObjectOfState(record.payload));
+  if (object == nullptr) return absl::OkStatus();
+  const bool is_needed = RestsOn(object->state(), record.location.segment);
+  CHECK(is_needed || object->newest() != record.location || object->state().removed());
+  if (!is_needed && directory_->kept(*object).empty()) return absl::OkStatus();
   const std::optional<StateRecord> state = DecodeState(record.payload);
   if (!state.has_value()) return log_->Damage(record.location, "record is malformed");
   for (const EntryId entry : {state->chosen, state->chosen.Next()}) {
     const std::optional<std::string_view> value = InsideValue(*state, entry);
     if (value.has_value()) CopyIfKept(record, state->object, entry, *value);
   }
-  Directory::Object* object = directory_->Find(state->object);
-  if (object == nullptr || !RestsOn(object->state(), record.location.segment)) {
-    CHECK(object == nullptr || object->state().removed() ||
-          object->state().newest != record.location);
-    return absl::OkStatus();
-  }
+  if (!is_needed) return absl::OkStatus();
   SOMETIMES(kCleanerMovedObject);
   DECISION(state->object, "moves its state out of log segment {}: entry {}, promise {}, vote {}",
            record.location.segment, object->state().chosen, object->state().promised,
@@ -230,7 +233,9 @@ absl::Status Cleaner::CopyObject(Directory::Object& object) {
            copy.promised, copy.accepted);
   scratch_.clear();
   EncodeState(copy, scratch_);
-  directory_->Update(object, StateOf(copy, log_->Append(RecordType::kSnapshot, scratch_, Done())));
+  state = StateOf(copy, log_->Append(RecordType::kSnapshot, scratch_, Done()));
+  hints_->NoteState(object, state);
+  directory_->Update(object, state);
   return absl::OkStatus();
 }
 

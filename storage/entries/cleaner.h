@@ -19,6 +19,7 @@
 #include "absl/status/status.h"
 #include "core/runtime/executor.h"
 #include "storage/entries/directory.h"
+#include "storage/entries/hint_writer.h"
 #include "storage/log/alive.h"
 #include "storage/log/entry_codec.h"
 #include "storage/log/segment_log.h"
@@ -30,8 +31,9 @@ namespace paxosstore::storage {
 class Cleaner {
  public:
   // All must outlive the cleaner.
-  Cleaner(Directory* directory, SegmentLog* log, Executor* executor, const StoreOptions& options)
-      : directory_(directory), log_(log), executor_(executor), options_(options) {}
+  Cleaner(Directory* directory, SegmentLog* log, HintWriter* hints, Executor* executor,
+          const StoreOptions& options)
+      : directory_(directory), log_(log), hints_(hints), executor_(executor), options_(options) {}
 
   // `mend` is called for an object whose state cannot be read. After it, the object's state is in
   // no old segment. Without `mend`, damage latches the log.
@@ -65,6 +67,7 @@ class Cleaner {
 
   Directory* const directory_;
   SegmentLog* const log_;
+  HintWriter* const hints_;
   Executor* const executor_;
   const StoreOptions options_;
   absl::AnyInvocable<void(Directory::Object&)> mend_;

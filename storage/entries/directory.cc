@@ -16,6 +16,19 @@
 namespace paxosstore::storage {
 namespace {
 
+bool HasPendingEntry(const ObjectLogState& state) {
+  return state.pending() || !state.accepted.IsNone() || state.accepted_value.present();
+}
+
+bool IsTombstone(std::string_view name, const ObjectLogState& state) {
+  if (IsDefaultObject(name)) return HasPendingEntry(state);
+  const ValueRef& newest =
+      state.accepted_value.present() ? state.accepted_value : state.chosen_value;
+  if (newest.live_keys > 0) return false;
+  const bool has_state = state.chosen != EntryId() || HasPendingEntry(state) || state.recovering;
+  return has_state && ObjectOfKey(name) == name;  // Internal objects have a {tag}.
+}
+
 // Returns an element of Directory::by_place_.
 uint64_t PlaceKey(std::string_view name, uint64_t index) {
   return uint64_t{PlaceOfObject(name)} << 32 | index;
@@ -23,24 +36,10 @@ uint64_t PlaceKey(std::string_view name, uint64_t index) {
 
 }  // namespace
 
-Directory::Object::Object(std::string_view name)
-    : name_(new char[name.size()]), name_size_(name.size() & 0xFFF'FFFF) {
+Directory::Object::Object(std::string_view name, uint32_t index)
+    : name_(new char[name.size()]), index_(index), name_size_(name.size() & 0x3FF'FFFF) {
   CHECK(name_size_ == name.size());
   name.copy(name_.get(), name.size());
-}
-
-bool Directory::Object::IsTombstone() const {
-  if (IsDefaultObject(name())) return pending_ != nullptr;
-  const bool has_accepted = pending_ != nullptr && pending_->value.present();
-  if ((has_accepted ? pending_->value : chosen_value_).live_keys > 0) return false;
-  const bool has_state = chosen_ != EntryId() || pending_ != nullptr || recovering_;
-  return has_state && ObjectOfKey(name()) == name();  // Internal objects have a {tag}.
-}
-
-ObjectLogState Directory::Object::state() const {
-  if (pending_ == nullptr) return {chosen_, chosen_value_, {}, {}, {}, newest_, recovering_};
-  return {chosen_,         chosen_value_, pending_->promised, pending_->accepted,
-          pending_->value, newest_,       recovering_};
 }
 
 void Directory::Object::Set(const ObjectLogState& state) {
@@ -48,8 +47,13 @@ void Directory::Object::Set(const ObjectLogState& state) {
   chosen_value_ = state.chosen_value;
   newest_ = state.newest;
   recovering_ = state.recovering;
-  if (!state.pending() && state.accepted.IsNone() && !state.accepted_value.present())
-    return pending_.reset();
+  const ValueRef& value = state.accepted_value;
+  const bool is_simple = state.accepted.replica != NodeId() && state.promised == state.accepted &&
+                         value.at == state.newest && value.elements == Value::Elements::kNone &&
+                         value.expiry == Value::Expiry();
+  vote_ = is_simple ? SimpleVote{state.accepted.round, state.accepted.replica, value.live_keys}
+                    : SimpleVote();
+  if (is_simple || !HasPendingEntry(state)) return pending_.reset();
   if (pending_ == nullptr) pending_ = std::make_unique<Pending>();
   *pending_ = {state.promised, state.accepted, state.accepted_value};
 }
@@ -68,20 +72,21 @@ Directory::Object* Directory::Find(std::string_view name) {
   return const_cast<Object*>(std::as_const(*this).Find(name));
 }
 
-const Directory::Object* Directory::Find(std::string_view name) const {
+[[gnu::flatten]] const Directory::Object* Directory::Find(std::string_view name) const {
   const Wanted wanted(name, &objects_);
   const auto& table = by_name_[wanted.hash % kTables];
   const auto at = table.find(wanted);
   return at == table.end() ? nullptr : &objects_[at->index];
 }
 
-Directory::Object& Directory::FindOrAdd(std::string_view name) {
+// Inlining lets the compiler drop most of the assertions in Abseil's containers.
+[[gnu::flatten]] Directory::Object& Directory::FindOrAdd(std::string_view name) {
   const Wanted wanted(name, &objects_);
   Object* added = nullptr;
   const auto at = by_name_[wanted.hash % kTables].lazy_emplace(wanted, [&](const auto& insert) {
     CHECK_LT(objects_.size(), size_t{UINT32_MAX});
     insert(Cell{wanted.hash, static_cast<uint32_t>(objects_.size())});
-    added = &objects_.emplace_back(name);
+    added = &objects_.emplace_back(name, static_cast<uint32_t>(objects_.size()));
     some_.defaults += IsDefaultObject(name) ? 1 : 0;
     if (loading_) return;
     in_order_.insert(Ordered(added));
@@ -104,7 +109,8 @@ void Directory::FinishLoading(SegmentNumber oldest) {
   sorted.reserve(objects_.size());
   std::vector<uint64_t> places;
   places.reserve(objects_.size());
-  for (Object& object : objects_) {
+  for (uint64_t index = 0; index < objects_.size(); ++index) {
+    Object& object = objects_[index];
     const EntryId chosen = object.chosen_;
     Drop(object,
          [&](const KeptEntry& kept) { return kept.at.segment < oldest || kept.entry >= chosen; });
@@ -138,11 +144,35 @@ const Value::Expiry& NewestExpiry(const ObjectLogState& state) {
   return state.accepted_value.present() ? state.accepted_value.expiry : state.chosen_value.expiry;
 }
 
+bool HasExpiry(const ObjectLogState& state) {
+  const Value::Expiry &chosen = state.chosen_value.expiry, &accepted = state.accepted_value.expiry;
+  return (chosen.keys | chosen.first_s | accepted.keys | accepted.first_s) != 0;
+}
+
 // 0: never.
 uint32_t FirstExpiry(const ObjectLogState& state) {
   const uint32_t chosen = state.chosen_value.expiry.first_s;
   const uint32_t accepted = state.accepted_value.expiry.first_s;
   return chosen == 0 || accepted == 0 ? std::max(chosen, accepted) : std::min(chosen, accepted);
+}
+
+[[gnu::noinline]] void UpdateExpiry(const Directory::Object& object, const ObjectLogState& next,
+                                    auto& by_expiry, uint64_t& expiring_keys) {
+  const ObjectLogState before = object.state();
+  const uint32_t expired = FirstExpiry(before), expires = FirstExpiry(next);
+  if (expired != expires && expired != 0) by_expiry.erase({expired, &object});
+  if (expired != expires && expires != 0) by_expiry.insert({expires, &object});
+  expiring_keys += NewestExpiry(next).keys;
+  expiring_keys -= NewestExpiry(before).keys;
+}
+
+// Updates the counts for an object that has become a tombstone, or has ceased to be one.
+[[gnu::noinline]] void CountTombstone(const Directory::Object& object,
+                                      absl::btree_map<uint32_t, uint32_t>& by_slot,
+                                      uint64_t& total) {
+  const auto in_slot = by_slot.try_emplace(SlotOfObject(object.name())).first;
+  object.IsTombstone() ? ++total : --total;
+  if ((object.IsTombstone() ? ++in_slot->second : --in_slot->second) == 0) by_slot.erase(in_slot);
 }
 
 }  // namespace
@@ -162,25 +192,21 @@ bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
   return to.promised >= from.promised && to.accepted >= from.accepted;
 }
 
-void Directory::Update(Object& object, const ObjectLogState& state) {
+// Every record passes through here, so all but the rare steps are inlined.
+[[gnu::flatten]] void Directory::Update(Object& object, const ObjectLogState& state) {
   const ObjectLogState before = object.state();
   CHECK(GoesOn(before, state));
-  KeepOrDrop(object, state);
-  const uint32_t expired = FirstExpiry(before), expires = FirstExpiry(state);
-  if (expired != expires && expired != 0) by_expiry_.erase({expired, &object});
-  if (expired != expires && expires != 0) by_expiry_.insert({expires, &object});
-  some_.recovering += uint64_t{state.recovering} - before.recovering;
-  expiring_keys_ += NewestExpiry(state).keys;
-  expiring_keys_ -= NewestExpiry(before).keys;
   usage_.Remove(before);
+  some_.recovering += uint64_t{state.recovering} - before.recovering;
   const int64_t more = int64_t{state.chosen_value.live_keys} - before.chosen_value.live_keys;
+  if (HasExpiry(before) || HasExpiry(state))
+    UpdateExpiry(object, state, by_expiry_, expiring_keys_);
   if (more != 0) live_keys_.Add(SlotOfObject(object.name()), more);
-  const bool was_tombstone = object.IsTombstone();
+  KeepOrDrop(object, state);
   object.Set(state);
-  if (was_tombstone != object.IsTombstone()) {
-    const auto in_slot = tombstones_.try_emplace(SlotOfObject(object.name())).first;
-    was_tombstone ? --some_.tombstones : ++some_.tombstones;
-    if ((was_tombstone ? --in_slot->second : ++in_slot->second) == 0) tombstones_.erase(in_slot);
+  if (object.tombstone_ != IsTombstone(object.name(), state)) {
+    object.tombstone_ = !object.tombstone_;
+    CountTombstone(object, tombstones_, some_.tombstones);
   }
   usage_.Add(state);
   CHECK(!object.keeps_ || state.chosen_value.elements == Value::Elements::kChanged);
@@ -194,7 +220,7 @@ std::optional<uint32_t> Directory::NextSlotWithTombstone(uint32_t from) const {
 // --- Earlier entries
 
 template <typename Gone>
-void Directory::Drop(Object& object, Gone gone) {
+[[gnu::noinline]] void Directory::Drop(Object& object, Gone gone) {
   if (!object.keeps_) return;
   const auto at = kept_.find(&object);
   at->second.RemoveIf(gone, [this](const KeptEntry& kept) {
@@ -211,7 +237,8 @@ void Directory::KeepOrDrop(Object& object, const ObjectLogState& next) {
   if (next.chosen_value.elements != Value::Elements::kChanged) {
     if (PLANTED_BUG(kDroppedEntriesStay)) return;
     object.dropped_earlier_ = true;
-    return Drop(object, [](const KeptEntry&) { return true; });
+    if (object.keeps_) Drop(object, [](const KeptEntry&) { return true; });
+    return;
   }
   if (object.chosen_ == EntryId() || next.chosen <= object.chosen_ || released) return;
   // Recovery may have read the cleaner's copy already: the records that came before it are free,
@@ -221,7 +248,7 @@ void Directory::KeepOrDrop(Object& object, const ObjectLogState& next) {
   if (newest.present()) Keep(object, {object.chosen_, newest.at});
 }
 
-void Directory::Keep(Object& object, const KeptEntry& kept) {
+[[gnu::noinline]] void Directory::Keep(Object& object, const KeptEntry& kept) {
   DECISION(object.name(), "keeps entry {} for the engine, at offset {} of log segment {}",
            kept.entry, kept.at.offset, kept.at.segment);
   const std::optional<Location> before = kept_[&object].Put(kept);
@@ -249,7 +276,7 @@ void Directory::ReleaseIn(Object& object, SegmentNumber segment) {
   Drop(object, [segment](const KeptEntry& kept) { return kept.at.segment == segment; });
 }
 
-const KeptEntries& Directory::kept(const Object& object) const {
+[[gnu::noinline]] const KeptEntries& Directory::kept(const Object& object) const {
   static const KeptEntries& none = *new KeptEntries();
   return object.keeps_ ? kept_.at(&object) : none;
 }
@@ -280,6 +307,7 @@ void Directory::Erase(Object& object) {
       kept_.emplace(&object, std::move(kept));
     }
     object = std::move(last);
+    object.index_ = index;
     by_name_[hash % kTables].insert(Cell{hash, index});
     if (const uint32_t expires = FirstExpiry(object.state())) by_expiry_.insert({expires, &object});
     if (!loading_) in_order_.insert(Ordered(&object));

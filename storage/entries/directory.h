@@ -1,9 +1,10 @@
 // The key directory: where the state of each object is in the log. It is in memory, and a start
 // rebuilds it from the log.
 //
-// Hash tables find objects, and two trees list them by name and by place. An object takes about 130
-// bytes plus its name, 64 more while an entry is pending, and 24 for each earlier entry that is
-// kept. Objects lie in large blocks without gaps, so a removed object gives its memory back.
+// Hash tables find objects, and two trees list them by name and by place. An object takes about 160
+// bytes plus its name, 64 more while it has a pending entry that is not a simple vote, and 24 for
+// each earlier entry that is kept. Objects lie in large blocks without gaps, so a removed object
+// gives its memory back.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_DIRECTORY_H_
 
@@ -19,9 +20,10 @@
 #include "absl/container/flat_hash_set.h"
 #include "absl/functional/function_ref.h"
 #include "absl/hash/hash.h"
-#include "boost/container/deque.hpp"
 #include "core/base/ids.h"
 #include "core/base/slots.h"
+#include "core/paxoslog/row.h"
+#include "storage/entries/block_vector.h"
 #include "storage/entries/kept_entries.h"
 #include "storage/entries/object_log_state.h"
 #include "storage/entries/segment_usage.h"
@@ -32,13 +34,36 @@ class Directory {
  public:
   class Object {
    public:
-    explicit Object(std::string_view name);
+    explicit Object(std::string_view name, uint32_t index = 0);
     std::string_view name() const { return {name_.get(), name_size_}; }
-    ObjectLogState state() const;
+    uint32_t index() const { return index_; }
+    [[gnu::always_inline]] ObjectLogState state() const {
+      const Pending entry = pending();
+      return {chosen_,     chosen_value_, entry.promised, entry.accepted,
+              entry.value, newest_,       recovering_};
+    }
+    StoredRow row() {
+      const Pending entry = pending();
+      const bool has_elements = chosen_value_.elements != Value::Elements::kNone ||
+                                entry.value.elements != Value::Elements::kNone;
+      return {&memory_,
+              chosen_,
+              entry.promised,
+              entry.accepted,
+              chosen_value_.live_keys,
+              entry.value.live_keys,
+              has_elements,
+              recovering_};
+    }
+    RowMemory& memory() { return memory_; }
+    const Location& newest() const { return newest_; }
     // See StoredObjects::Summary::tombstone.
-    bool IsTombstone() const;
+    bool IsTombstone() const { return tombstone_; }
     // Since this directory was made, some state of the object has dropped its earlier entries.
     bool dropped_earlier() const { return dropped_earlier_; }
+    // The hint for the segment of the newest record has yet to copy this state (hint_draft.h).
+    bool hint_deferred() const { return hint_deferred_; }
+    void set_hint_deferred(bool deferred) { hint_deferred_ = deferred; }
 
    private:
     friend class Directory;
@@ -46,18 +71,34 @@ class Directory {
       Ballot promised, accepted;
       ValueRef value;
     };
+    // The usual pending entry needs no allocation: the newest record holds the accepted value,
+    // which has no elements and no expiry, and nothing higher is promised.
+    struct SimpleVote {
+      uint64_t round = 0;
+      NodeId replica;  // 0 if there is no such vote
+      uint32_t live_keys = 0;
+    };
+    [[gnu::always_inline]] Pending pending() const {
+      if (vote_.replica == NodeId()) return pending_ == nullptr ? Pending() : *pending_;
+      const Ballot ballot = {vote_.round, vote_.replica};
+      return {ballot, ballot, {newest_, vote_.live_keys, Value::Elements::kNone, {}}};
+    }
     void Set(const ObjectLogState& state);
 
-    // Of millions of objects, few have a pending entry.
-    std::unique_ptr<Pending> pending_;
+    RowMemory memory_;
+    SimpleVote vote_;
+    std::unique_ptr<Pending> pending_;  // any other pending entry
     EntryId chosen_;
     std::unique_ptr<char[]> name_;
     ValueRef chosen_value_;
     Location newest_;
-    uint32_t name_size_ : 28;
+    uint32_t index_;
+    uint32_t name_size_ : 26;
+    bool tombstone_ : 1 = false;
     bool recovering_ : 1 = false;
     bool keeps_ : 1 = false;  // has earlier entries in kept_
     bool dropped_earlier_ : 1 = false;
+    bool hint_deferred_ : 1 = false;
     bool newest_released_ : 1 = false;  // do not keep the newest entry when a newer one is chosen
   };
 
@@ -117,9 +158,7 @@ class Directory {
   void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&)> visit) const;
 
  private:
-  // The blocks of std::deque hold a few objects each, so that finding a block would miss the cache.
-  using Objects = boost::container::deque<
-      Object, void, boost::container::deque_options_t<boost::container::block_bytes<8192>>>;
+  using Objects = BlockVector<Object>;
   // What a hash table holds of an object. With the hash at hand, a table grows without reading
   // objects, and a search reads only the one that it finds.
   struct Cell {

@@ -7,11 +7,11 @@ namespace {
 
 constexpr uint64_t kFlagDropped = 1;
 
-void PutKept(const KeptEntry& kept, std::string& out) {
-  PutVarint(out, kept.entry.value());
-  PutVarint(out, kept.at.segment.value());
-  PutVarint(out, kept.at.offset);
-  PutVarint(out, kept.at.length);
+void PutKept(const KeptEntry& kept, Encoder& out) {
+  out.Varint(kept.entry.value());
+  out.Varint(kept.at.segment.value());
+  out.Varint(kept.at.offset);
+  out.Varint(kept.at.length);
 }
 
 // Returns false if the bytes are not a valid entry.
@@ -26,15 +26,14 @@ bool GetKept(Decoder& in, KeptEntry& kept) {
 }  // namespace
 
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object,
-                     std::string& out) {
-  std::string state;
-  EncodeState(Describe(object.name(), object.state()), state);
-  PutBytes(out, state);
-  const Location& newest = object.state().newest;
-  PutVarint(out, newest.offset);
-  PutVarint(out, newest.length);
+                     std::string& bytes) {
+  const StateRecord state = Describe(object.name(), object.state());
   const std::vector<KeptEntry>& kept = directory.kept(object).list();
-  PutVarint(out, kept.size() << 1 | (object.dropped_earlier() ? kFlagDropped : 0));
+  Encoder out(&bytes, EncodedBytesMax(state) + 4 * kVarintBytesMax * (1 + kept.size()));
+  out.Nested(state.object.size(), [&] { EncodeState(state, out); });
+  out.Varint(object.newest().offset);
+  out.Varint(object.newest().length);
+  out.Varint(kept.size() << 1 | (object.dropped_earlier() ? kFlagDropped : 0));
   for (const KeptEntry& one : kept) PutKept(one, out);
 }
 

@@ -21,8 +21,9 @@ struct HintEntry {
   std::vector<KeptEntry> kept;
 };
 
-// `directory` is the result of replaying only this segment.
-void EncodeHintEntry(const Directory& directory, const Directory::Object& object, std::string& out);
+// `directory` is the result of replaying only this segment, or has the same state for `object`.
+void EncodeHintEntry(const Directory& directory, const Directory::Object& object,
+                     std::string& bytes);
 // nullopt if it is malformed.
 std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in);
 // False if the entry does not go on from the earlier segments. It is wrong then, or its object was

@@ -4,8 +4,9 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/check.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
-#include "storage/entries/hint_entry.h"
 #include "storage/entries/replay.h"
 
 namespace paxosstore::storage {
@@ -16,9 +17,30 @@ constexpr uint64_t kReadPerByte = 2;
 // Read in one step, give or take a group.
 constexpr uint64_t kReadAtOnce = 64 << 10;
 
+// If the writer falls behind by this many segments, further ones get no draft, and are read later.
+constexpr size_t kDraftsMax = 4;
+
+void ExtendTo(const GroupHeader& group, HintHeader& hint) {
+  hint.last = group.last();
+  hint.last_incarnation = group.incarnation;
+  hint.last_group = group.offset;
+  hint.end = static_cast<uint32_t>(group.end());
+  hint.oldest = std::max(hint.oldest, group.oldest);
+}
+
 absl::Status Unsound() { return absl::DataLossError("segment is damaged"); }
 
 }  // namespace
+
+HintWriter::HintWriter(Disk* disk, Executor* executor, Directory* directory, const SegmentLog* log,
+                       const StoreOptions& options, std::set<SegmentNumber> hinted)
+    : disk_(disk),
+      executor_(executor),
+      directory_(directory),
+      log_(log),
+      options_(options),
+      done_(std::move(hinted)),
+      appending_(log->segments().empty() ? SegmentNumber() : log->segments().back().number) {}
 
 // Best effort: what stays is never believed.
 void HintWriter::Start() {
@@ -38,31 +60,76 @@ void HintWriter::Owe(uint64_t bytes) {
   owed_ = std::min(owed_ + kReadPerByte * bytes, 4 * options_.segment_bytes);
 }
 
+void HintWriter::NoteState(Directory::Object& object, const ObjectLogState& next) {
+  HintDraft* const draft = DraftForAppending(next.newest.segment);
+  if (object.newest().segment != appending_) CopyDeferred(object);
+  if (draft != nullptr) draft->Add(object, next);
+}
+
+void HintWriter::NoteKept(const Directory::Object& object, const KeptEntry& kept) {
+  CHECK(!object.hint_deferred());
+  HintDraft* const draft = DraftForAppending(kept.at.segment);
+  if (draft == nullptr || PLANTED_BUG(kKeptNotRecovered)) return;
+  draft->replayed().Keep(draft->replayed().FindOrAdd(object.name()), kept);
+}
+
+void HintWriter::CopyDeferred(Directory::Object& object) {
+  if (!object.hint_deferred()) return;
+  const auto draft = drafts_.find(object.newest().segment);
+  if (draft == drafts_.end()) return object.set_hint_deferred(false);  // The hint was given up.
+  if (draft->first == appending_) return draft->second.Replay(object);
+  draft->second.Encode(object);
+}
+
+// A segment gets a draft with its first record, or not at all.
+HintDraft* HintWriter::DraftForAppending(SegmentNumber segment) {
+  const bool is_first = std::exchange(appending_, segment) != segment;
+  if (is_first && options_.hints && drafts_.size() < kDraftsMax) return &DraftOf(segment);
+  const auto draft = drafts_.find(segment);
+  return draft == drafts_.end() ? nullptr : &draft->second;
+}
+
+HintDraft& HintWriter::DraftOf(SegmentNumber segment) {
+  return drafts_.try_emplace(segment, directory_, segment, options_.zero_chunk_bytes).first->second;
+}
+
 void HintWriter::Step() {
   if (owed_ == 0 || log_->failed()) return;
   const SegmentNumber oldest = log_->segments().front().number;
   if (hint_ != nullptr && hint_->header.segment < oldest) hint_.reset();  // it has been freed
-  if (hint_ == nullptr) Begin();
+  drafts_.erase(drafts_.begin(), drafts_.lower_bound(oldest));
+  if (hint_ == nullptr) BeginNext();
   if (hint_ == nullptr || hint_->file != nullptr) return;
   if (!ReadSome().ok()) Finish();
 }
 
-// All segments but the last are whole and durable: the next one is opened only then.
-void HintWriter::Begin() {
+// All segments but the last are whole and durable: the next one is opened only then. Drafts come
+// first, because they hold memory. Of the other segments, the newest will be in use longest.
+void HintWriter::BeginNext() {
   const std::deque<LiveSegment>& segments = log_->segments();
   done_.erase(done_.begin(), done_.lower_bound(segments.front().number));
+  if (!drafts_.empty() && drafts_.begin()->first < segments.back().number)
+    return Begin(*std::ranges::find(segments, drafts_.begin()->first, &LiveSegment::number));
   for (size_t i = segments.size() - 1; i > 0; --i) {
-    const LiveSegment& segment = segments[i - 1];
-    if (done_.contains(segment.number)) continue;
-    HintHeader header;
-    header.mark = log_->mark();
-    header.slot = segment.slot.number;
-    header.segment = segment.number;
-    header.writer = log_->incarnation();
-    hint_.reset(new Hint{header, SegmentReader(&segment.slot, log_->mark()), segment.end,
-                         kFirstGroupAt, Directory(), nullptr, 0, kHintHeaderBytes});
-    return;
+    if (!done_.contains(segments[i - 1].number)) return Begin(segments[i - 1]);
   }
+}
+
+void HintWriter::Begin(const LiveSegment& segment) {
+  HintHeader header;
+  header.mark = log_->mark();
+  header.slot = segment.slot.number;
+  header.segment = segment.number;
+  header.writer = log_->incarnation();
+  const bool is_drafted = drafts_.contains(segment.number);
+  if (is_drafted) {
+    header.first = segment.first;
+    header.first_incarnation = log_->incarnation();
+    ExtendTo(segment.last_group, header);
+  }
+  hint_.reset(new Hint{header, SegmentReader(&segment.slot, log_->mark()), segment.end,
+                       is_drafted ? segment.end : kFirstGroupAt, &DraftOf(segment.number),
+                       nullptr});
 }
 
 absl::Status HintWriter::ReadSome() {
@@ -101,20 +168,15 @@ absl::Status HintWriter::ReadGroup(const SegmentReader::Group& group) {
   } else if (group.header.first != hint.last.Next()) {
     return Unsound();
   }
-  hint.last = group.header.last();
-  hint.last_incarnation = group.header.incarnation;
-  hint.last_group = group.header.offset;
-  hint.end = static_cast<uint32_t>(group.header.end());
-  hint.oldest = std::max(hint.oldest, group.header.oldest);
+  ExtendTo(group.header, hint);
   RecordCursor cursor(group.payload, hint.segment, uint64_t{group.header.offset} + kHeaderBytes);
   while (std::optional<RecordView> record = cursor.Next()) {
-    RETURN_IF_ERROR(Replay(*record, hint_->directory));
+    RETURN_IF_ERROR(Replay(*record, hint_->draft->replayed()));
   }
   return cursor.AtEnd() ? absl::OkStatus() : Unsound();
 }
 
 absl::Status HintWriter::BeginWriting() {
-  hint_->header.objects = static_cast<uint32_t>(hint_->directory.size());
   ASSIGN_OR_RETURN(hint_->file, disk_->Open(HintName(hint_->header.slot), OpenMode::kOpenOrCreate));
   return WriteBlock();
 }
@@ -123,15 +185,12 @@ absl::Status HintWriter::BeginWriting() {
 // goes out with the last one; in which order they reach the platter does not matter.
 absl::Status HintWriter::WriteBlock() {
   Hint& hint = *hint_;
-  std::string block(kHintBlockHeaderBytes, '\0');
-  const uint64_t objects = hint.directory.size();
-  while (hint.next_object < objects && block.size() < options_.zero_chunk_bytes) {
-    EncodeHintEntry(hint.directory, hint.directory.object(hint.next_object++), block);
-  }
+  std::string block = hint.draft->TakeBlock();
   SealHintBlock({hint.header.segment, hint.header.writer, hint.header.blocks++}, block);
   RETURN_IF_ERROR(hint.file->WriteAt(hint.file_offset, block));
   hint.file_offset += block.size();
-  if (hint.next_object == objects) {
+  if (hint.draft->empty()) {
+    hint.header.objects = hint.draft->entries();
     RETURN_IF_ERROR(hint.file->WriteAt(0, EncodeHintHeader(hint.header)));
     RETURN_IF_ERROR(hint.file->Truncate(hint.file_offset));
   }
@@ -140,7 +199,7 @@ absl::Status HintWriter::WriteBlock() {
 }
 
 void HintWriter::OnSynced(const absl::Status& synced) {
-  const bool finished = hint_->next_object == hint_->directory.size();
+  const bool finished = hint_->draft->empty();
   if (synced.ok() && !finished && WriteBlock().ok()) return;
   // Should its name get lost, the segment is read: nobody needs to wait for this.
   if (synced.ok() && finished) disk_->SyncDirectory(alive_.Guard([](const absl::Status&) {}));
@@ -149,6 +208,7 @@ void HintWriter::OnSynced(const absl::Status& synced) {
 
 void HintWriter::Finish() {
   done_.insert(hint_->header.segment);
+  drafts_.erase(hint_->header.segment);
   hint_.reset();
 }
 

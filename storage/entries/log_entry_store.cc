@@ -21,8 +21,8 @@ namespace {
 constexpr Duration kRetryForRoom = Milliseconds(200);
 // The file `memory` names the end of the log at most so long after it has moved.
 constexpr Duration kEndNamedAfter = Seconds(1);
-
-using Where = StoredValue::Where;
+// Copying a larger record would stall the executor, even from the page cache.
+constexpr uint32_t kReadInlineMax = 1 << 20;
 
 RecordType TypeOf(EntryRecord::Kind kind) {
   switch (kind) {
@@ -38,15 +38,29 @@ RecordType TypeOf(EntryRecord::Kind kind) {
   return RecordType::kChosen;
 }
 
-Directory::Object& ObjectOf(const EntryRecord& record, Directory& directory) {
-  if (record.handle == nullptr) return directory.FindOrAdd(record.object);
-  void*& place = record.handle->place;
-  const uint64_t removals = directory.some().erased;
-  if (std::exchange(record.handle->removals, removals) != removals || place == nullptr)
-    place = &directory.FindOrAdd(record.object);
-  auto* const object = static_cast<Directory::Object*>(place);
-  Prefetch(object);
-  return *object;
+bool IsValid(const StoreHandle& handle, const Directory& directory) {
+  return handle.place != nullptr && handle.removals == directory.some().erased;
+}
+
+Directory::Object* Find(std::string_view name, StoreHandle* handle, Directory& directory) {
+  if (!IsValid(*handle, directory)) *handle = {directory.Find(name), directory.some().erased};
+  return static_cast<Directory::Object*>(handle->place);
+}
+
+Directory::Object& FindOrAdd(std::string_view name, StoreHandle* handle, Directory& directory) {
+  if (handle == nullptr) return directory.FindOrAdd(name);
+  if (!IsValid(*handle, directory)) *handle = {&directory.FindOrAdd(name), directory.some().erased};
+  return *static_cast<Directory::Object*>(handle->place);
+}
+
+// Returns nullopt unless `record` holds a well-formed value of this entry.
+std::optional<std::string_view> VerifiedValue(const std::optional<RecordView>& record,
+                                              std::string_view object, EntryId entry) {
+  if (!record.has_value()) return std::nullopt;
+  const absl::StatusOr<std::string_view> encoded = ValueInside(*record, object, entry);
+  ValueView value;
+  if (!encoded.ok() || !ParseValue(*encoded, &value)) return std::nullopt;
+  return *encoded;
 }
 
 LogState Forgotten() {
@@ -72,8 +86,8 @@ LogEntryStore::LogEntryStore(Disk* disk, Executor* executor, const StoreOptions&
       memory_(std::move(memory)),
       directory_(std::move(found.directory)),
       log_(disk, executor, options, std::move(found.log)),
-      cleaner_(directory_.get(), &log_, executor, options),
-      hints_(disk, executor, &log_, options, std::move(found.hinted)) {
+      hints_(disk, executor, directory_.get(), &log_, options, std::move(found.hinted)),
+      cleaner_(directory_.get(), &log_, &hints_, executor, options) {
   log_.ListSlotsIn(
       [this](std::vector<ListedSlot> slots, Done durable) {
         memory_.log_end.slots = std::move(slots);
@@ -145,29 +159,48 @@ void LogEntryStore::WriteGenerations(const Generations& generations, Done durabl
 }
 
 void LogEntryStore::Write(const EntryRecord& record, Done durable) {
+  Directory::Object& object = FindOrAdd(record.object, record.handle, *directory_);
+  Prefetch(&object);
+  Append(object,
+         {record.kind, record.object, record.entry, record.previous_is_chosen, record.promised,
+          record.accepted, Inside(record.value), record.recovering},
+         std::move(durable));
+}
+
+RowMemory& LogEntryStore::WriteVote(std::string_view name, StoreHandle* handle, const RowVote& vote,
+                                    const ValueView& value) {
+  Directory::Object& object = FindOrAdd(name, handle, *directory_);
+  Append(object,
+         {EntryRecord::Kind::kAccept, name, vote.entry, vote.previous_is_chosen, vote.ballot,
+          vote.ballot, Inside(value), /*recovering=*/false},
+         Done());
+  return object.memory();
+}
+
+[[gnu::always_inline]] inline void LogEntryStore::Append(Directory::Object& object,
+                                                         const StateChange& change,
+                                                         Done&& durable) {
   CHECK_MSG(opened_, "written to before the incarnation is durable");
-  Directory::Object& object = ObjectOf(record, *directory_);
-  ObjectLogState next = Follow(object.state(), record);
-  StateRecord stored = Describe(record.object, next);
-  stored.previous_is_chosen = record.previous_is_chosen;
-  ValueRef* place = nullptr;  // of the record's own value
-  if (record.kind == EntryRecord::Kind::kAccept || record.kind == EntryRecord::Kind::kChosen) {
-    const bool chosen = record.kind == EntryRecord::Kind::kChosen;
-    StoredValue& inside = chosen ? stored.chosen_value : stored.accepted_value;
-    place = chosen ? &next.chosen_value : &next.accepted_value;
-    inside.where = Where::kInside;
-    inside.live_keys = record.value->live_keys;
-    inside.elements = record.value->elements;
-    inside.expiry = record.value->expiry;
-    inside.value = record.value.get();
-  }
+  const bool accepts = change.kind == EntryRecord::Kind::kAccept;
+  const bool chooses = change.kind == EntryRecord::Kind::kChosen;
+  ObjectLogState next = object.state();
+  Follow(change, next);
+  StateRecord stored = Describe(change.object, next);
+  stored.previous_is_chosen = change.previous_is_chosen;
+  if (accepts) stored.accepted_value = change.value;
+  if (chooses) stored.chosen_value = change.value;
   scratch_.clear();
   EncodeState(stored, scratch_);
-  next.newest = log_.Append(TypeOf(record.kind), scratch_, std::move(durable));
-  if (place != nullptr) place->at = next.newest;
+  next.newest = log_.Append(TypeOf(change.kind), scratch_, std::move(durable));
+  if (accepts) next.accepted_value.at = next.newest;
+  if (chooses) next.chosen_value.at = next.newest;
   const uint64_t live = directory_->usage().total_live_bytes() + next.newest.length;
+  hints_.NoteState(object, next);
   directory_->Update(object, next);
-  if (record.kind == EntryRecord::Kind::kRemoved) directory_->Erase(object);
+  if (change.kind == EntryRecord::Kind::kRemoved) {
+    hints_.CopyDeferred(directory_->object(directory_->size() - 1));  // Erase moves this object.
+    directory_->Erase(object);
+  }
   const uint64_t still_live = directory_->usage().total_live_bytes();
   cleaner_.Owe(next.newest.length, live - std::min(live, still_live));
   hints_.Owe(next.newest.length);
@@ -270,28 +303,20 @@ void LogEntryStore::Mend(Directory::Object& object) {
 }
 
 void LogEntryStore::Restate(Directory::Object& object, const LogState& state, Done durable) {
-  const auto inside = [](const ValuePtr& value) {
-    StoredValue stored;
-    if (value == nullptr) return stored;
-    stored.where = Where::kInside;
-    stored.live_keys = value->live_keys;
-    stored.elements = value->elements;
-    stored.expiry = value->expiry;
-    stored.value = value.get();
-    return stored;
-  };
   StateRecord record;
   record.object = object.name();
   record.chosen = state.chosen;
-  record.chosen_value = inside(state.chosen_value);
+  record.chosen_value = Inside(state.chosen_value);
   record.promised = state.pending.promised;
   record.accepted = state.pending.accepted;
-  record.accepted_value = inside(state.pending.value);
+  record.accepted_value = Inside(state.pending.value);
   record.recovering = state.recovering;
   scratch_.clear();
   EncodeState(record, scratch_);
   const Location at = log_.Append(RecordType::kSnapshot, scratch_, std::move(durable));
-  directory_->Update(object, StateOf(record, at));
+  const ObjectLogState next = StateOf(record, at);
+  hints_.NoteState(object, next);
+  directory_->Update(object, next);
 }
 
 absl::StatusOr<LogState> LogEntryStore::Load(std::string_view name) const {
@@ -339,6 +364,31 @@ absl::StatusOr<ValuePtr> LogEntryStore::ReadValue(std::string_view object, Entry
   absl::StatusOr<ValuePtr> value = DecodeValue(*encoded);
   if (!value.ok()) return log_.Damage(at, std::string(value.status().message()));
   return value;
+}
+
+StoredRow LogEntryStore::FindRow(std::string_view name, StoreHandle* handle) {
+  Directory::Object* const object = Find(name, handle, *directory_);
+  return object == nullptr ? StoredRow() : object->row();
+}
+
+std::optional<std::string_view> LogEntryStore::TryReadChosen(std::string_view name,
+                                                             StoreHandle* handle) {
+  const Directory::Object* const object = Find(name, handle, *directory_);
+  CHECK(object != nullptr);
+  const ObjectLogState state = object->state();
+  if (state.chosen_value.at.length > kReadInlineMax) return std::nullopt;
+  return VerifiedValue(log_.TryRead(state.chosen_value.at, &read_), name, state.chosen);
+}
+
+void LogEntryStore::ReadChosen(std::string_view name, ValueFn done) {
+  const Directory::Object* const object = directory_->Find(name);
+  CHECK(object != nullptr);
+  const ObjectLogState state = object->state();
+  auto verify = [name = std::string(name), entry = state.chosen,
+                 done = std::move(done)](const std::optional<RecordView>& record) mutable {
+    std::move(done)(VerifiedValue(record, name, entry));
+  };
+  log_.ReadAsync(state.chosen_value.at, std::move(verify));
 }
 
 void LogEntryStore::Barrier(Done durable) {

@@ -18,6 +18,7 @@
 #include "storage/entries/directory.h"
 #include "storage/entries/hint_writer.h"
 #include "storage/entries/memory_file.h"
+#include "storage/entries/state_record.h"
 #include "storage/log/segment_log.h"
 #include "storage/options.h"
 
@@ -82,6 +83,14 @@ class LogEntryStore : public EntryStore {
     return static_cast<uint64_t>(directory_->live_keys().Sum(slots));
   }
 
+  StoredRow FindRow(std::string_view object, StoreHandle* handle) override;
+  RowMemory& RowAt(uint64_t number) override { return directory_->object(number).memory(); }
+  RowMemory& WriteVote(std::string_view object, StoreHandle* handle, const RowVote& vote,
+                       const ValueView& value) override;
+  std::optional<std::string_view> TryReadChosen(std::string_view object,
+                                                StoreHandle* handle) override;
+  void ReadChosen(std::string_view object, ValueFn done) override;
+
  private:
   // What recovery has found.
   struct Found {
@@ -96,6 +105,7 @@ class LogEntryStore : public EntryStore {
 
   void WriteMemory(Done durable);
   void NameEndSoon();
+  void Append(Directory::Object& object, const StateChange& change, Done&& durable);
   void RecordForgotten();
   void Mend(Directory::Object& object);
   void Restate(Directory::Object& object, const LogState& state, Done durable);
@@ -119,13 +129,14 @@ class LogEntryStore : public EntryStore {
   StoredMemory memory_;
   std::unique_ptr<Directory> directory_;
   SegmentLog log_;
-  Cleaner cleaner_;
   HintWriter hints_;
+  Cleaner cleaner_;
   bool opened_ = false;
   bool end_is_named_soon_ = false;
   bool memory_damaged_ = false;  // the file `memory` is damaged
   EntryStoreHooks hooks_;
   std::string scratch_;
+  std::string read_;  // the record that TryReadChosen has read last
   Alive alive_;
 };
 

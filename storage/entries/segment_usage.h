@@ -20,7 +20,7 @@ class SegmentUsage {
   }
   void Remove(const Location& at) {
     uint64_t& live = Of(at.segment);
-    CHECK_LE(at.length, live);
+    CHECK(at.length <= live);
     live -= at.length;
     total_ -= at.length;
   }
@@ -55,7 +55,7 @@ class SegmentUsage {
     const uint64_t index = segment.value() - first_;
     return index < live_.size() ? live_[index] : OfNew(segment);
   }
-  uint64_t& OfNew(SegmentNumber segment) {
+  [[gnu::noinline]] uint64_t& OfNew(SegmentNumber segment) {
     if (live_.empty()) first_ = segment.value();
     for (; segment.value() < first_; --first_) live_.insert(live_.begin(), 0);
     const uint64_t index = segment.value() - first_;

@@ -128,10 +128,18 @@ bool DecodeInside(const StoredValue& stored, ValuePtr* value) {
 
 }  // namespace
 
-void EncodeState(const StateRecord& state, std::string& bytes) {
+size_t EncodedBytesMax(const StateRecord& state) {
   constexpr size_t kNumbersMax = 7 * kVarintBytesMax;
-  Encoder out(&bytes, kNumbersMax + state.object.size() + BytesMaxOf(state.chosen_value) +
-                          BytesMaxOf(state.accepted_value));
+  return kNumbersMax + state.object.size() + BytesMaxOf(state.chosen_value) +
+         BytesMaxOf(state.accepted_value);
+}
+
+[[gnu::flatten]] void EncodeState(const StateRecord& state, std::string& bytes) {
+  Encoder out(&bytes, EncodedBytesMax(state));
+  EncodeState(state, out);
+}
+
+[[gnu::flatten]] void EncodeState(const StateRecord& state, Encoder& out) {
   out.Bytes(state.object);
   out.Varint(state.chosen.value());
   out.Varint(FlagsOf(state));
@@ -140,6 +148,8 @@ void EncodeState(const StateRecord& state, std::string& bytes) {
   PutStoredValue(out, state.chosen_value);
   PutStoredValue(out, state.accepted_value);
 }
+
+std::string_view ObjectOfState(std::string_view payload) { return Decoder(payload).Bytes(); }
 
 // One return, so that the record is made in its place: copying it took longer than decoding it.
 std::optional<StateRecord> DecodeState(std::string_view payload) {

@@ -48,8 +48,13 @@ struct StateRecord {
 };
 
 void EncodeState(const StateRecord& state, std::string& out);
+// Writes at most EncodedBytesMax(state) bytes.
+void EncodeState(const StateRecord& state, Encoder& out);
+size_t EncodedBytesMax(const StateRecord& state);
 // Returns views into `payload`; nullopt if it is malformed or breaks an invariant.
 std::optional<StateRecord> DecodeState(std::string_view payload);
+// Returns StateRecord::object without decoding or checking the rest.
+std::string_view ObjectOfState(std::string_view payload);
 
 // The encoded value of `entry` if the record contains it; else nullopt.
 std::optional<std::string_view> InsideValue(const StateRecord& state, EntryId entry);

@@ -18,7 +18,8 @@ GroupBuilder::GroupBuilder(const StoreOptions& options, const std::deque<LiveSeg
       last_(begin.last) {}
 
 CommitGroup& GroupBuilder::Append(RecordType type, std::string_view payload, Location* location) {
-  CommitGroup& group = GroupFor(kRecordHeaderBytes + payload.size());
+  const uint64_t bytes = kRecordHeaderBytes + payload.size();
+  CommitGroup& group = group_open_ && Fits(open_, bytes) ? open_ : OpenGroupFor(bytes);
   const size_t at = group.bytes.size();
   AppendRecord(type, payload, {group.segment, group.offset}, group.bytes);
   last_ = last_.Next();
@@ -28,12 +29,11 @@ CommitGroup& GroupBuilder::Append(RecordType type, std::string_view payload, Loc
   return group;
 }
 
-CommitGroup& GroupBuilder::GroupFor(uint64_t record_bytes) {
-  if (group_open_ && !Fits(open_, record_bytes)) {
+CommitGroup& GroupBuilder::OpenGroupFor(uint64_t record_bytes) {
+  if (group_open_) {
     SOMETIMES(kGroupFull);
     Close();
   }
-  if (group_open_) return open_;
   const uint64_t end = tail_offset_ + kHeaderBytes + record_bytes;
   // A record larger than a segment gets one for itself, whose file grows.
   const bool full = end > SegmentCapacity(tail_segment_) || BUGGIFY(kSegmentEarly);

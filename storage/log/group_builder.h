@@ -52,7 +52,7 @@ class GroupBuilder {
   void Recycle(CommitGroup group);
 
  private:
-  CommitGroup& GroupFor(uint64_t record_bytes);
+  CommitGroup& OpenGroupFor(uint64_t record_bytes);
   bool Fits(const CommitGroup& group, uint64_t record_bytes) const;
   uint64_t SegmentCapacity(SegmentNumber segment) const;
   void Close();

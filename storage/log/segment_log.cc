@@ -1,6 +1,7 @@
 #include "storage/log/segment_log.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "core/base/buggify.h"
@@ -283,8 +284,10 @@ absl::Status SegmentLog::WriteGroup(CommitGroup& group) {
   header.oldest = oldest_;
   EncodeGroupHeader(header, mark_, group.bytes.data());
   segment.end = AlignGroup(group.end());
+  segment.last_group = header;
   segment.slot.bytes = std::max(segment.slot.bytes, group.end());
   if (group.offset != kFirstGroupAt) return segment.slot.file->WriteAt(group.offset, group.bytes);
+  segment.first = group.first;
   std::string both(kHeaderBytes, '\0');
   EncodeSegmentHeader({group.segment, oldest_, group.first, incarnation_, memory_}, mark_,
                       both.data());
@@ -361,6 +364,11 @@ void SegmentLog::FreeOldest(Sequence needless_since) {
   segments_.pop_front();
   oldest_ = segments_.front().number;
   DECISION(kWholeNode, "retires log segment {} in file {}", segment.number, segment.slot.name);
+  // The pool may close the file, which would drop the completions of its reads.
+  for (const auto& read : reads_) {
+    if (read.second.location.segment != segment.number) continue;
+    executor_->Post(alive_.Guard([this, number = read.first] { FinishRead(number, {}); }));
+  }
   if (PLANTED_BUG(kSlotReusedAtOnce) || PLANTED_BUG(kCleanerFreesEarly)) {
     return pool_.Give(std::move(segment.slot));
   }
@@ -382,13 +390,46 @@ absl::StatusOr<RecordView> SegmentLog::Read(const Location& location, std::strin
   if (const CommitGroup* group = builder_.Find(location); group != nullptr) {
     bytes->assign(group->bytes, location.offset - group->offset, location.length);
   } else {
-    const Slot* slot = FindSlot(location.segment);
-    CHECK_MSG(slot != nullptr, "segment " + ToString(location.segment) + " is gone");
-    RETURN_IF_ERROR(slot->Read(location.offset, location.length, /*salvaging=*/false, bytes));
+    RETURN_IF_ERROR(
+        SlotOf(location).Read(location.offset, location.length, /*salvaging=*/false, bytes));
   }
   const std::optional<RecordView> record = DecodeRecord(*bytes, location);
   if (!record.has_value()) return Damage(location, "record checksum mismatch");
   return *record;
+}
+
+std::optional<RecordView> SegmentLog::TryRead(const Location& location, std::string* bytes) const {
+  if (const CommitGroup* group = builder_.Find(location); group != nullptr) {
+    bytes->assign(group->bytes, location.offset - group->offset, location.length);
+  } else if (!SlotOf(location).file->TryReadAt(location.offset, location.length, bytes)) {
+    return std::nullopt;
+  }
+  return DecodeRecord(*bytes, location);
+}
+
+void SegmentLog::ReadAsync(const Location& location, RecordFn done) {
+  reads_.emplace(++last_read_, PendingRead{location, std::move(done)});
+  auto finish = alive_.Guard([this, number = last_read_](const absl::StatusOr<std::string>& bytes) {
+    FinishRead(number, bytes.ok() ? *bytes : std::string_view());
+  });
+  const CommitGroup* const group = builder_.Find(location);
+  if (group == nullptr)
+    return SlotOf(location).file->ReadAsync(location.offset, location.length, std::move(finish));
+  executor_->Post(std::bind_front(
+      std::move(finish), group->bytes.substr(location.offset - group->offset, location.length)));
+}
+
+void SegmentLog::FinishRead(uint64_t number, std::string_view bytes) {
+  auto read = reads_.extract(number);
+  if (read.empty()) return;
+  auto& [location, done] = read.mapped();
+  std::move(done)(location.segment < oldest_ ? std::nullopt : DecodeRecord(bytes, location));
+}
+
+const Slot& SegmentLog::SlotOf(const Location& location) const {
+  const Slot* const slot = FindSlot(location.segment);
+  CHECK_MSG(slot != nullptr, "segment " + ToString(location.segment) + " is gone");
+  return *slot;
 }
 
 absl::Status SegmentLog::Damage(const Location& location, std::string_view what) const {

@@ -19,6 +19,8 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -65,6 +67,12 @@ class SegmentLog {
   // Reads a record, durable or not, into `*bytes`. The result is a view of `*bytes`. DataLoss with
   // file and offset if the checksum is wrong.
   absl::StatusOr<RecordView> Read(const Location& location, std::string* bytes) const;
+  // Like Read, but returns nullopt if it would have to wait for the device, and after any failure.
+  std::optional<RecordView> TryRead(const Location& location, std::string* bytes) const;
+  // Reads a record without blocking the executor. `done` never runs inside the call. It gets
+  // nullopt after any failure, and if the segment is freed meanwhile.
+  using RecordFn = absl::AnyInvocable<void(std::optional<RecordView>) &&>;
+  void ReadAsync(const Location& location, RecordFn done);
 
   // A DataLoss error with the file and offset of `location`.
   absl::Status Damage(const Location& location, std::string_view what) const;
@@ -102,6 +110,11 @@ class SegmentLog {
     Slot slot;
   };
 
+  struct PendingRead {
+    Location location;
+    RecordFn done;
+  };
+
   void CheckInvariants() const;
   void BeginIncarnation(const absl::Status& recovered, Done opened);
   absl::Status RewriteUnattested();
@@ -124,6 +137,8 @@ class SegmentLog {
   void RunWaitersEarly(CommitGroup& group);
   void ReleaseRetired(SegmentNumber oldest);
   const Slot* FindSlot(SegmentNumber segment) const;
+  const Slot& SlotOf(const Location& location) const;
+  void FinishRead(uint64_t number, std::string_view bytes);
 
   Disk* const disk_;
   Executor* const executor_;
@@ -147,6 +162,9 @@ class SegmentLog {
   bool awaiting_room_ = false;  // the disk is full, and the log needs a new or larger segment
   bool idle_timer_armed_ = false;
   Sequence seal_;  // the last seal appended
+
+  std::map<uint64_t, PendingRead> reads_;
+  uint64_t last_read_ = 0;
 
   absl::AnyInvocable<void()> on_durable_;
   Alive alive_;

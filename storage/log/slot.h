@@ -34,6 +34,9 @@ struct LiveSegment {
   SegmentNumber number;
   Slot slot;
   uint64_t end = kFirstGroupAt;  // where the next group goes; aligned
+  // These two are valid only if this incarnation has written all of the segment.
+  Sequence first = {};
+  GroupHeader last_group = {};
 };
 
 // DataLoss with the message "log-000003: offset 4711: what".

@@ -6,7 +6,9 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdio>
+#include <optional>
 #include <utility>
 
 #include "core/base/status_macros.h"
@@ -16,6 +18,13 @@
 
 namespace paxosstore::storage {
 namespace {
+
+// The log asks for the free space after every sync, so a measurement is reused: for one millisecond
+// for each 32 MiB that are free. A device that writes 2 GB/s fills a sixteenth of them meanwhile.
+std::chrono::milliseconds ReuseTimeOf(uint64_t free_bytes) {
+  constexpr uint64_t kFreeBytesPerMs = 32 << 20, kMsMax = 100;
+  return std::chrono::milliseconds(std::min(free_bytes / kFreeBytesPerMs, kMsMax));
+}
 
 absl::Status CheckName(std::string_view name) {
   const bool valid = !name.empty() && name.find_first_of(std::string_view("/\0", 2)) == name.npos &&
@@ -48,6 +57,7 @@ class PosixDisk::Impl {
       : path_(std::move(path)),
         lock_(std::move(lock)),
         folder_(std::make_shared<SyncTarget>(std::move(folder), path_, SyncTarget::Kind::kFolder)),
+        readers_(executor),
         threads_(executor) {}
   ~Impl() { SyncThreads::Abandon(folder_.get()); }
   Impl(const Impl&) = delete;
@@ -57,12 +67,24 @@ class PosixDisk::Impl {
   std::string PathOf(std::string_view name) const { return path_ + "/" + std::string(name); }
   const std::string& path() const { return path_; }
   SyncThreads& threads() { return threads_; }
+  ReadThreads& readers() { return readers_; }
   void SyncFolder(Done done) { threads_.Sync(folder_, std::move(done)); }
+  std::optional<uint64_t> FreeBytes() {
+    const auto now = std::chrono::steady_clock::now();
+    if (now - measured_at_ < ReuseTimeOf(free_bytes_)) return free_bytes_;
+    struct statvfs system = {};
+    if (fstatvfs(folder(), &system) != 0) return std::nullopt;
+    measured_at_ = now;
+    return free_bytes_ = uint64_t{system.f_bavail} * system.f_frsize;
+  }
 
  private:
   const std::string path_;
   const FileDescriptor lock_;
   const std::shared_ptr<SyncTarget> folder_;
+  uint64_t free_bytes_ = 0;
+  std::chrono::steady_clock::time_point measured_at_;
+  ReadThreads readers_;
   SyncThreads threads_;  // last: destroyed, and with it the threads ended, first
 };
 
@@ -83,7 +105,8 @@ absl::StatusOr<std::unique_ptr<File>> PosixDisk::Open(std::string_view name, Ope
   FileDescriptor fd(RetryInterrupted(
       [&] { return openat(impl_->folder(), std::string(name).c_str(), OpenFlags(mode), 0666); }));
   if (!fd.valid()) return PosixError(impl_->PathOf(name), "open", errno);
-  return std::make_unique<PosixFile>(&impl_->threads(), std::move(fd), impl_->PathOf(name));
+  return std::make_unique<PosixFile>(&impl_->threads(), &impl_->readers(), std::move(fd),
+                                     impl_->PathOf(name));
 }
 
 absl::Status PosixDisk::Rename(std::string_view from, std::string_view to) {
@@ -118,10 +141,6 @@ absl::StatusOr<std::vector<std::string>> PosixDisk::List() const {
 
 void PosixDisk::SyncDirectory(Done done) { impl_->SyncFolder(std::move(done)); }
 
-uint64_t PosixDisk::FreeBytes() const {
-  struct statvfs system = {};
-  if (fstatvfs(impl_->folder(), &system) != 0) return Disk::FreeBytes();
-  return uint64_t{system.f_bavail} * system.f_frsize;
-}
+uint64_t PosixDisk::FreeBytes() const { return impl_->FreeBytes().value_or(Disk::FreeBytes()); }
 
 }  // namespace paxosstore::storage

@@ -1,5 +1,5 @@
 // A shard's disk in production: one real folder. Reads and writes files with pread and pwrite, and
-// syncs them on separate threads (sync_threads.h).
+// syncs them on separate threads (sync_threads.h). Asynchronous reads have their own threads.
 //
 // core/runtime/disk.h has the contract. All calls come from the shard's thread. Completions return
 // through the given executor, so its Post must be callable from any thread, as that of
@@ -31,8 +31,8 @@ class PosixDisk : public Disk {
   // holds the lock. `executor` must outlive the disk and its files.
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<PosixDisk>> Open(const std::string& folder,
                                                                        Executor* executor);
-  // Waits for the syncs in progress. Drops the others and all outstanding completions. Destroy the
-  // files first.
+  // Waits for the syncs and reads in progress. Drops the others and all outstanding completions.
+  // Destroy the files first.
   ~PosixDisk() override;
   PosixDisk(const PosixDisk&) = delete;
   PosixDisk& operator=(const PosixDisk&) = delete;
@@ -43,7 +43,8 @@ class PosixDisk : public Disk {
   [[nodiscard]] absl::Status Remove(std::string_view name) override;
   [[nodiscard]] absl::StatusOr<std::vector<std::string>> List() const override;
   void SyncDirectory(Done done) override;
-  // Free space of the file system for processes without privileges.
+  // Free space of the file system for processes without privileges. The figure may be up to 100 ms
+  // old, and is fresher on a nearly full disk.
   uint64_t FreeBytes() const override;
 
  private:

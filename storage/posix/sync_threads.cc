@@ -16,6 +16,7 @@ absl::Status SyncTarget::SyncNow() {
 }
 
 SyncThreads::SyncThreads(Executor* executor) : executor_(executor) {
+  sem_init(&wake_, /*pshared=*/0, /*value=*/0);
   for (std::thread& thread : threads_) thread = std::thread([this] { Run(); });
 }
 
@@ -24,8 +25,9 @@ SyncThreads::~SyncThreads() {
     const std::lock_guard lock(mutex_);
     stop_ = true;
   }
-  wake_.notify_all();
+  for (size_t i = 0; i < kThreads; ++i) sem_post(&wake_);
   for (std::thread& thread : threads_) thread.join();
+  sem_destroy(&wake_);
 }
 
 void SyncThreads::Sync(const std::shared_ptr<SyncTarget>& target, Done done) {
@@ -36,13 +38,14 @@ void SyncThreads::Sync(const std::shared_ptr<SyncTarget>& target, Done done) {
     if (std::exchange(target->scheduled_, true)) return;
     queue_.push_back(target);
   }
-  wake_.notify_one();
+  sem_post(&wake_);
 }
 
 void SyncThreads::Run() {
-  std::unique_lock lock(mutex_);
-  for (;;) {
-    wake_.wait(lock, [this] { return stop_ || !queue_.empty(); });
+  for (bool requeued = false;;) {
+    // A thread that has put its target back into the queue takes the next one without waiting.
+    if (!requeued) RetryInterrupted([this] { return sem_wait(&wake_); });
+    std::unique_lock lock(mutex_);
     if (stop_) return;
     const std::shared_ptr<SyncTarget> target = std::move(queue_.front());
     queue_.pop_front();
@@ -52,8 +55,8 @@ void SyncThreads::Run() {
     executor_->Post(
         [target, count, status = std::move(status)] { Complete(target.get(), count, status); });
     lock.lock();
-    target->scheduled_ = target->requested_ > 0;
-    if (target->scheduled_) queue_.push_back(target);
+    requeued = target->scheduled_ = target->requested_ > 0;
+    if (requeued) queue_.push_back(target);
   }
 }
 

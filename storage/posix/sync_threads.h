@@ -6,8 +6,9 @@
 #ifndef PAXOSSTORE_STORAGE_POSIX_SYNC_THREADS_H_
 #define PAXOSSTORE_STORAGE_POSIX_SYNC_THREADS_H_
 
+#include <semaphore.h>
+
 #include <array>
-#include <condition_variable>
 #include <deque>
 #include <memory>
 #include <mutex>
@@ -75,7 +76,9 @@ class SyncThreads {
 
   Executor* const executor_;
   std::mutex mutex_;
-  std::condition_variable wake_;
+  // Posted for each target that Sync queues. A condition variable would cost one more system call
+  // for each sync, and the std::counting_semaphore of GCC 12 yields before it sleeps.
+  sem_t wake_;
   bool stop_ = false;                              // guarded by mutex_
   std::deque<std::shared_ptr<SyncTarget>> queue_;  // guarded by mutex_
   std::array<std::thread, kThreads> threads_;

@@ -238,6 +238,46 @@ TYPED_TEST(DiskConformance, ACompletionMayCloseItsFile) {
   EXPECT_EQ(answered, 1);
 }
 
+TYPED_TEST(DiskConformance, AReadThatMustNotWaitGivesAllBytesOrFails) {
+  auto file = this->Open("a");
+  this->Write(*file, 0, "abcdef");
+  for (int i = 0; i < 20; ++i) {
+    std::string bytes = "what was there before";
+    EXPECT_TRUE(!file->TryReadAt(1, 3, &bytes) || bytes == "bcd") << bytes;
+    EXPECT_FALSE(file->TryReadAt(4, 3, &bytes));
+  }
+}
+
+TYPED_TEST(DiskConformance, ManyAsynchronousReadsGiveWhatBlockingOnesDo) {
+  auto file = this->Open("a");
+  this->Write(*file, 40, "abcdefghijklmnopqrstuvwxyz");
+  int answered = 0;
+  for (uint64_t offset = 0; offset < 100; ++offset) {
+    file->ReadAsync(offset, 5, [&, offset](absl::StatusOr<std::string> bytes) {
+      EXPECT_EQ(bytes.value_or("an error"), this->Read(*file, offset, 5));
+      if (++answered == 100) this->f_.Stop();
+    });
+  }
+  EXPECT_EQ(answered, 0);
+  this->f_.Run();
+  EXPECT_EQ(answered, 100);
+}
+
+TYPED_TEST(DiskConformance, ClosingAFileDropsItsReads) {
+  auto file = this->Open("a");
+  const auto answered = std::make_shared<int>(0);
+  for (int i = 0; i < 100; ++i) {
+    file->ReadAsync(0, 1, [&, answered](absl::StatusOr<std::string>) {
+      ++*answered;
+      file.reset();
+      this->f_.executor()->After(Milliseconds(3), [&] { this->f_.Stop(); });
+    });
+  }
+  this->f_.Run();
+  EXPECT_EQ(*answered, 1);
+  EXPECT_EQ(answered.use_count(), 1);
+}
+
 TYPED_TEST(DiskConformance, WhatWasSyncedIsThereAfterReopening) {
   auto file = this->Open("a");
   this->Write(*file, 0, "durable");
@@ -390,6 +430,7 @@ TEST(PosixDiskTest, ASyncUnderWayEndsBeforeTheDiskDoes) {
     auto file = (*disk)->Open("f", OpenMode::kCreate);
     ASSERT_TRUE((*file)->WriteAt(0, std::string(1 << 20, 'x')).ok());
     (*file)->Sync([](absl::Status) { ADD_FAILURE() << "the file is closed"; });
+    (*file)->ReadAsync(0, 1 << 20, [](auto) { ADD_FAILURE() << "the file is closed"; });
     (*disk)->SyncDirectory([](absl::Status) { ADD_FAILURE() << "the disk is closed"; });
   }
   executor.Post([&] { executor.Stop(); });

@@ -160,7 +160,7 @@ TEST(ClusterTest, SigtermEndsWhatIsUnderWayAndExitsWithZero) {
 }
 
 TEST(ClusterTest, SeveralShardsServeOneConnection) {
-  TestCluster cluster(3, "shards: 2\n");
+  TestCluster cluster(3, "shards: 2 threads: 2\n");
   cluster.StartAll();
   auto client = cluster.Client(1);
   for (int i = 0; i < 200; ++i) client->Send({"SET", "k" + std::to_string(i), "v"});

@@ -27,7 +27,7 @@ FIELDS = 300
 
 class Members(MachinesTest):
     def setUp(self):
-        self.found(f"shards: {SHARDS}")
+        self.found(f"shards: {SHARDS} threads: {SHARDS}")
         self.nodes.ask(1, *[("HSET", f"h{i % 4}", i, i) for i in range(4 * FIELDS)])
 
     def check_hashes(self, node):

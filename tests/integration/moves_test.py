@@ -48,7 +48,7 @@ class Moves(MachinesTest):
         return next({int(node[2], 16) for node in nodes} for first, last, *nodes in ranges if first <= slot <= last)
 
     def test_three_nodes_become_six_in_three_zones_and_three_again(self):
-        self.begin("shards: 2", "abc")
+        self.begin("shards: 2 threads: 2", "abc")
         load = writer.Writer("w", [self.nodes.ports(i)[1] for i in (1, 4)])
         load.start()
         self.addCleanup(load.stop)
@@ -120,7 +120,7 @@ class Moves(MachinesTest):
         def health():
             return self.run_ctl("health", self.nodes.config(2))
 
-        self.begin("shards: 2", "abc")
+        self.begin("shards: 2 threads: 2", "abc")
         for node, zone in zip((4, 5, 6), "abc"):
             self.join(node, zone=zone)
         self.cluster("move-slots", *map(self.nodes.address, (4, 5, 6)), "--slots", "16000-16383")
@@ -264,7 +264,7 @@ class Moves(MachinesTest):
         self.check_keys(1)
 
     def test_of_five_members_none_goes_while_the_next_one_has_no_room(self):
-        self.begin("shards: 2", "abcde")
+        self.begin("shards: 2 threads: 2", "abcde")
         self.files("join", 6, node=6, zone="a")
         file = pathlib.Path(self.nodes.config(6))
         usual = file.read_text("utf-8")

@@ -73,7 +73,7 @@ resp { listen: "0.0.0.0" clients_max: 5 pipeline_max: 7 bulk_max: "2MiB" output_
 peers { listen: "::" queue_max: "1MiB" heartbeat_every: "20ms" silent_heartbeats: 9 redial_max: "2s" }
 consensus { request_timeout: "5s" resend_after: "6ms" backoff: "70us" settle_after: "8ms"
             anti_entropy_every: "9ms" anti_entropy_objects: 10 queue_per_object_max: 11 queue_total_max: 12
-            batch_commands_max: 13 resident_max: "14MiB" copy_rate: "15MiB"
+            batch_commands_max: 13 bundle_items_max: 0 resident_max: "14MiB" copy_rate: "15MiB"
             scrub_objects: 16 compare_size: "17KiB" inventory_rate: 19 repair_slowdown_max: 21 request_window: 20
             resident_objects_max: 21 apply_after: "22ms" apply_entries_max: 23 kept_entries: 24
             copies_max: 25 copy_piece_size: "26KiB" read_elements_max: 28 }
@@ -88,6 +88,7 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
                                   "n.textproto", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
   EXPECT_EQ(config->shards, 2u);
+  EXPECT_EQ(config->threads, 1u) << "more shards do not imply more threads";
   EXPECT_EQ(config->resp_listen, "0.0.0.0");
   EXPECT_EQ(config->server.clients_max, 5u);
   EXPECT_EQ(config->server.pipeline_max, 7u);
@@ -111,6 +112,7 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
   EXPECT_EQ(config->shard.queue_per_object_max, 11u);
   EXPECT_EQ(config->shard.queue_total_max, 12u);
   EXPECT_EQ(config->shard.batch_commands_max, 13u);
+  EXPECT_EQ(config->shard.bundle_items_max, 0u);
   EXPECT_EQ(config->shard.resident_bytes_max, 7u << 20) << "of each shard";
   EXPECT_EQ(config->shard.copy_bytes_per_second, 15u << 20);
   EXPECT_EQ(config->shard.scrub_objects, 16u);

@@ -19,7 +19,7 @@ CALLS_MAX = 400
 
 class Scans(MachinesTest):
     def setUp(self):
-        self.found("shards: 2")
+        self.found("shards: 2 threads: 2")
 
     def scan(self, *command, count=10, between=lambda items: None):
         """Returns all items of a scan whose calls go to the nodes in turn. `between` gets each page."""

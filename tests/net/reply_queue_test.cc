@@ -19,11 +19,11 @@ TEST(ReplyQueue, ALongReplyComesInPiecesAndTheNextOneBehindIt) {
   ReplyQueue queue;
   const ReplyQueue::Ticket first = queue.Reserve(RespVersion::kResp2, false);
   const ReplyQueue::Ticket second = queue.Reserve(RespVersion::kResp2, false);
-  queue.Fill(second, Reply::Ok());
   std::string out;
+  queue.Fill(second, Reply::Ok(), out);
   queue.Write(out);
   EXPECT_EQ(out, "");
-  queue.Fill(first, Long());
+  queue.Fill(first, Long(), out);
   std::string all;
   int pieces = 0;
   for (; queue.size() > 0; ++pieces) {
@@ -44,8 +44,8 @@ TEST(ReplyQueue, AMessageNeverComesIntoTheMiddleOfAReply) {
   const ReplyQueue::Ticket last = queue.Reserve(RespVersion::kResp2, false);
   std::string out;
   queue.Push("before ", out);
-  queue.Fill(first, Long());
-  queue.Fill(silent, Reply::Ok());
+  queue.Fill(first, Long(), out);
+  queue.Fill(silent, Reply::Ok(), out);
   queue.Write(out);
   const size_t before = queue.ready_bytes();
   queue.Push("behind ", out);
@@ -55,7 +55,7 @@ TEST(ReplyQueue, AMessageNeverComesIntoTheMiddleOfAReply) {
     queue.Write(more);
     out += more;
   }
-  queue.Fill(last, Reply::Ok());
+  queue.Fill(last, Reply::Ok(), out);
   queue.Write(out);
   EXPECT_EQ(out, "before " + Written(Long()) + "behind ");
   std::string rest;

@@ -31,7 +31,7 @@ class MemoryBackend : public Backend {
  public:
   explicit MemoryBackend(Executor* executor) : executor_(executor) {}
 
-  void Submit(Request request, ResultFn done) override {
+  void Submit(Request&& request, ResultFn&& done) override {
     objects.push_back(request.object);
     clients.push_back(request.id.client.value());
     tokens.push_back(request.id.token);

@@ -35,6 +35,28 @@ TEST_F(ServerTest, CommandsReachTheStoreInTheirOrderWithoutWaitingForEachOther) 
   EXPECT_EQ(backend_.objects, (std::vector<std::string>{"a", "b", "a", "t", "t"}));
 }
 
+TEST_F(ServerTest, ARecycledRequestKeepsNothingOfTheEarlierOne) {
+  auto wire = Connect(), other = Connect();
+  ASSERT_TRUE(Says(*wire, "CLIENT ONCE 7 1\r\nSET long-key 1 NX\r\n", "+OK\r\n+OK\r\n"));
+  ASSERT_TRUE(Says(*other, "SET long-key 2\r\nGET k\r\n", "+OK\r\n$-1\r\n"));
+  EXPECT_THAT(backend_.objects, testing::ElementsAre("long-key", "long-key", "k"));
+  EXPECT_THAT(backend_.clients, testing::ElementsAre(7, 0, 0));
+}
+
+TEST(RequestRecycling, OnlySmallBuffersAreKept) {
+  Request finished{"k", {model::LookAt("k")}, {}},
+      next{std::string(2000, 'x'), {model::LookAt("x")}, {}};
+  const std::string* const args = finished.commands[0].args.data();
+  ReleaseLargeBuffers(finished);
+  MoveAndRecycle(next, finished);
+  EXPECT_EQ(next.commands.at(0).args.data(), args);
+  ReleaseLargeBuffers(finished);
+  EXPECT_LT(finished.object.capacity(), 100u);
+  next.commands[0].args[0].reserve(2000);
+  ReleaseLargeBuffers(next);
+  EXPECT_EQ(next.commands.capacity(), 0u);
+}
+
 TEST_F(ServerTest, NoMoreThanTheAllowedBytesOfCommandsAreUnderWay) {
   ServerOptions options;
   options.in_flight_bytes_max = 250;

@@ -89,6 +89,11 @@ TEST(Writer, AFamilyWithWindowAndTargetsIsReadAsItWasWritten) {
   EXPECT_EQ(WriteScenario(Parse(written)), written);
 }
 
+TEST(Writer, AZeroThatIsNotTheDefaultIsWritten) {
+  EXPECT_THAT(WriteScenario(Parse("consensus { bundle_items_max: 0 }")),
+              HasSubstr("bundle_items_max: 0"));
+}
+
 // Everything that a swarm can draw, and everything that a run decides, survives being written: the
 // strongest statement of all, since the run is repeated from the text.
 TEST(Writer, ARunWrittenOutRunsTheSame) {

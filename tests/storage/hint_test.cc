@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <random>
+#include <set>
 #include <vector>
 
 #include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
+#include "storage/entries/replay.h"
 #include "tests/storage/machine.h"
 
 namespace paxosstore::storage {
@@ -102,6 +105,82 @@ TEST(Hint, AStartFromHintsComesToWhatTheSegmentsSay) {
   EXPECT_EQ(Contents(*machine), ContentsWithoutHints());
 }
 
+// Writes a random record that the state of a random object allows, and sometimes releases entries.
+void WriteAtRandom(EntryStore& store, std::mt19937& random) {
+  const std::string name =
+      HintedName(static_cast<uint32_t>(random() % kHintedObjects * (random() % 4)));
+  StoreHandle handle;
+  const StoredRow row = store.FindRow(name, &handle);
+  const auto elements = static_cast<Elements>(std::min<uint64_t>(random() % 4, 2));
+  const ValuePtr value = MakeElementsValue(random(), "value", elements);
+  const bool promotes = !row.accepted.IsNone() && random() % 2 == 0;
+  const uint64_t next = row.chosen.value() + 1;
+  const Ballot ballot = {row.promised.round + 1, NodeId(1)};
+  const EntryRecord records[] = {Accept(name, next + promotes, ballot, value, promotes),
+                                 Promise(name, next + promotes, ballot, promotes),
+                                 Chosen(name, next, value)};
+  store.Write(random() % 20 == 0 ? RemovalOf(name) : records[random() % 3], Done());
+  if (random() % 4 == 0) store.Release(name, row.chosen);
+}
+
+// Compares a hint, entry by entry, with a replay of its segment. Returns false if the hint is
+// unfinished, or if its slot holds another segment by now.
+bool CompareWithSegment(const std::string& hint, std::string_view slot) {
+  const std::optional<HintHeader> header = DecodeHintHeader(hint);
+  if (!header.has_value()) return false;
+  Directory replayed;
+  for (uint64_t at = kFirstGroupAt; at < header->end;) {
+    const std::optional<GroupHeader> group = DecodeGroupHeader(slot.substr(at), header->mark);
+    if (!group.has_value() || group->segment != header->segment) return false;
+    RecordCursor cursor(slot.substr(at + kHeaderBytes, group->payload_length), group->segment,
+                        at + kHeaderBytes);
+    while (const auto record = cursor.Next()) EXPECT_TRUE(Replay(*record, replayed).ok());
+    at = AlignGroup(group->end());
+  }
+  std::multiset<std::string> expected, found;
+  for (uint64_t i = 0; i < replayed.size(); ++i) {
+    std::string entry;
+    EncodeHintEntry(replayed, replayed.object(i), entry);
+    expected.insert(entry);
+  }
+  std::string_view rest = std::string_view(hint).substr(kHintHeaderBytes);
+  for (uint32_t index = 0; index < header->blocks; ++index) {
+    Decoder in(TakeHintBlock({header->segment, header->writer, index}, &rest).value());
+    for (std::string_view from = in.rest(); DecodeHintEntry(header->segment, in); from = in.rest())
+      found.emplace(from.substr(0, from.size() - in.rest().size()));
+  }
+  EXPECT_EQ(found, expected);
+  EXPECT_EQ(header->objects, expected.size());
+  return true;
+}
+
+TEST(Hint, SaysExactlyWhatAReplayOfItsSegmentDoes) {
+  int compared = 0;
+  for (uint32_t seed = 0; seed < 30; ++seed) {
+    SCOPED_TRACE(seed);
+    Machine machine(seed, HintedOptions());
+    machine.options().garbage_percent_max = 60;
+    machine.options().zero_chunk_bytes = 256 << seed % 4;
+    ASSERT_TRUE(machine.Open().ok());
+    std::mt19937 random(seed);
+    for (int write = 1; write <= 3000 && !HasFailure(); ++write) {
+      WriteAtRandom(machine.store(), random);
+      machine.RunSome(random() % (1 + seed % 5));
+      if (write % 500 != 0) continue;
+      machine.RunAll();
+      for (const std::string& name : Hints(machine)) {
+        const std::string slot = SlotName(*ParseHintName(name));
+        if (!machine.disk().DurableSize(slot).ok()) continue;
+        compared += CompareWithSegment(Bytes(machine, name), Bytes(machine, slot));
+      }
+      if (write % 1000 != 0) continue;
+      machine.Crash();
+      ASSERT_TRUE(machine.Open().ok());
+    }
+  }
+  EXPECT_GT(compared, 200);
+}
+
 // The segment itself is not read: damage there goes unnoticed until a value is.
 TEST(Hint, IsReadInsteadOfTheSegment) {
   std::unique_ptr<Machine> machine = HintedLog();
@@ -119,6 +198,16 @@ void WriteObjects(Machine& machine, uint32_t from, uint32_t to) {
     const ValuePtr value = MakeElementsValue(i, std::string(100, 'v'), Elements::kNone, 1);
     ASSERT_TRUE(machine.WriteDurably(Chosen("kept-" + std::to_string(i), 1, value)).ok());
   }
+}
+
+TEST(Hint, IsWrittenWithoutReadingTheSegment) {
+  Machine machine(1, HintedOptions());
+  ASSERT_TRUE(machine.Open().ok());
+  const uint64_t reads = machine.disk().reads();
+  WriteObjects(machine, 0, 200);
+  machine.RunAll();
+  EXPECT_GE(Hints(machine).size(), 6u);
+  EXPECT_EQ(machine.disk().reads(), reads);
 }
 
 // A slot may be given away and come back. Then a version of its objects may repeat, or go back.

@@ -36,6 +36,7 @@ MAY_INCLUDE = {
     "core/replica/objects": _CONTEXT,
     "core/replica/elements": _ELEMENTS,
     "core/replica/requests": _ELEMENTS,
+    "core/replica/rows": (*_ELEMENTS, "core/replica/requests"),
     "core/replica/repair": _ELEMENTS,
     "core/replica/membership": (*_ELEMENTS, "core/replica/requests", "core/replica/repair"),
     "core/replica": _PEERS,

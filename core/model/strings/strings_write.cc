@@ -53,7 +53,7 @@ Reply SetWithTtl(const Command& command, Keyspace& keys, TimeUnit unit) {
   return Reply::Ok();
 }
 
-Reply EvaluateSet(const Command& command, Keyspace& keys) {
+[[gnu::flatten]] Reply EvaluateSet(const Command& command, Keyspace& keys) {
   const std::string& key = command.args[0];
   std::optional<StringOptions> options = ParseSetOptions(command.args, 2);
   if (!options.has_value()) return SyntaxError();

@@ -28,9 +28,12 @@ bool LeadsToWrites(const Message& message) {
 }  // namespace
 
 uint64_t Backlog::OnWrite(const EntryRecord& record) {
-  uint64_t bytes = kBytesOfAnyRecord + record.object.size();
-  if (const ValuePtr& value = record.value; value != nullptr)
-    bytes += value->payload.size() + value->effects.size() + value->window.size();
+  return OnWrite(1,
+                 record.object.size() + (record.value == nullptr ? 0 : StringBytes(*record.value)));
+}
+
+uint64_t Backlog::OnWrite(size_t records, uint64_t content_bytes) {
+  const uint64_t bytes = records * kBytesOfAnyRecord + content_bytes;
   if (of_log_ == 0) awaited_since_ = core_->TimeOfTurn();
   of_log_ += bytes;
   DECISION_IF(IsHalfFull(), kWholeNode,

@@ -27,6 +27,8 @@ class Backlog {
   // Adds a log record that is being written to the backlog of data that is not on disk yet. Returns
   // the bytes counted, which the caller passes to OnDurable when the write has finished.
   [[nodiscard]] uint64_t OnWrite(const EntryRecord& record);
+  // Does the same for several records, whose names and values have `content_bytes` together.
+  [[nodiscard]] uint64_t OnWrite(size_t records, uint64_t content_bytes);
   void OnDurable(uint64_t bytes);
   // Adds changes that were applied to the storage engine to the backlog of data that is not on disk
   // yet.

@@ -19,6 +19,7 @@
 namespace paxosstore {
 
 struct Object;
+class RowPath;
 
 // The interface through which a shard's components report rare events that concern the whole shard,
 // such as a storage failure. The shard dispatches each event to the affected components.
@@ -53,6 +54,8 @@ class RequestScheduler {
   // Reschedules all objects with waiting requests, because this replica votes again or has less
   // data waiting for the disk.
   virtual void RescheduleAll() = 0;
+  // Wakes the requests that wait for a change of the object, whose newest entry is now `version`.
+  virtual void WakeWaiters(std::string_view object, EntryId version) = 0;
 
  protected:
   ~RequestScheduler() = default;
@@ -100,6 +103,8 @@ struct ShardCore {
   ShardEvents* const events;
   // Resumes the requests that wait for an object. Requests sets this pointer in its constructor.
   RequestScheduler* scheduler = nullptr;
+  // Serves the requests for rows. RowRequests sets this pointer, unless the options disable rows.
+  RowPath* row_path = nullptr;
   // The shard's cumulative counters. Shard::stats() adds the fields that describe the current
   // state.
   ShardStats stats;

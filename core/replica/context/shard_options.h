@@ -25,6 +25,9 @@ struct ShardOptions {
   Duration settle_after = Milliseconds(500);
   // Whether a write may skip the prepare by collecting the votes of all three replicas.
   bool unanimous_writes = true;
+  // The most objects in one bundle, up to kBundleItemsMax (core/messages/bundle.h). With 0 this
+  // replica keeps no rows, and every request and message takes the general path.
+  uint32_t bundle_items_max = 64;
   // The interval between heartbeats to each node that shares objects with this one.
   Duration heartbeat_every = Seconds(1);
   // A peer counts as unreachable after this many heartbeat intervals without a message.

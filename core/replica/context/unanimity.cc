@@ -23,10 +23,13 @@ bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
   // The owner of the entry skips the prepare and needs only a majority. But at entry 1 it has to
   // sync before it sends.
   if (log.MayGoFast() && !log.IsUnwritten()) return false;
-  if (!core_->options.unanimous_writes || unanswered_ || !log.MayGoUnanimous()) return false;
   if (StringBytes(value) > core_->options.CappedBytes(kValueBytesMax)) return false;
-  return health_->AllTakeWrites(log.group()) &&
-         std::ranges::none_of(log.group().Nodes(), [this](NodeId node) { return IsPaused(node); });
+  return log.MayGoUnanimous() && Suits(log.group());
+}
+
+bool Unanimity::Suits(const Group& group) const {
+  return core_->options.unanimous_writes && !unanswered_ && health_->AllTakeWrites(group) &&
+         std::ranges::none_of(group.Nodes(), [this](NodeId node) { return IsPaused(node); });
 }
 
 Duration Unanimity::Timeout(Duration took) const {
@@ -67,11 +70,15 @@ void Unanimity::OnUnanswered(const ObjectLog& log) {
 
 void Unanimity::OnChosen(const ObjectLog& log, Instant two_voted_at) {
   CHECK(log.chosen_value() != nullptr);
-  if (log.chosen_value()->id.proposer != core_->seam.self) return;
+  if (log.chosen_value()->id.proposer == core_->seam.self)
+    OnOwnChosen(log.group(), log.chosen_ballot(), two_voted_at);
+}
+
+void Unanimity::OnOwnChosen(const Group& group, Ballot ballot, Instant two_voted_at) {
   unanswered_ = false;
-  if (!log.chosen_ballot().IsUnanimous()) return;
+  if (!ballot.IsUnanimous()) return;
   NoteLag(two_voted_at == Instant() ? Duration() : core_->Now() - two_voted_at);
-  for (const NodeId node : log.group().Nodes()) {
+  for (const NodeId node : group.Nodes()) {
     if (!IsPaused(node)) health_->detector.OnServed(node, kVotes, core_->Now());
   }
 }

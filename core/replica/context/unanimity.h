@@ -24,6 +24,8 @@ class Unanimity {
   // needs the votes of all three replicas. It should if it is small, all replicas are healthy, and
   // this replica cannot skip the prepare anyway as the writer of the previous entry.
   bool Suits(const ObjectLog& log, const Value& value) const;
+  // Returns whether all replicas of `group` are expected to vote in time.
+  bool Suits(const Group& group) const;
   // Returns how long a proposal that needs all three votes waits for the third, given that the
   // first two needed `took`. This is twice the recent delay of third votes, capped at `took`, plus
   // 1 ms.
@@ -40,6 +42,8 @@ class Unanimity {
   // Updates the estimate of how late third votes arrive, after the newest entry of `log` was
   // chosen. `two_voted_at` is the time of the second vote, or zero if no third vote was awaited.
   void OnChosen(const ObjectLog& log, Instant two_voted_at);
+  // Does the same after a value of this replica was chosen at `ballot` in `group`.
+  void OnOwnChosen(const Group& group, Ballot ballot, Instant two_voted_at);
 
   // Checks that the measured delay between the second and the third vote is not negative.
   void CheckInvariants() const;

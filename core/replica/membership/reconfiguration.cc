@@ -191,8 +191,11 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
     // The message is buffered, because its sender would otherwise wait for a timeout. The message
     // may have overtaken the notice of the new configuration.
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    const auto* rows = std::get_if<RowMessage>(&message.body);
     const bool is_small = paxos == nullptr || ValueBytes(*paxos) <= kEarlyValueBytesMax;
-    if (is_small && early_.size() < core_->options.Capped(kEarlyMax) &&
+    // A bundle can be three times as large as the largest value that is buffered.
+    const size_t limit = rows != nullptr && rows->bundle.has_value() ? kEarlyMax / 3 : kEarlyMax;
+    if (is_small && early_.size() < core_->options.Capped(limit) &&
         !PLANTED_BUG(kEarlyMessagesDropped))
       early_.emplace_back(from, frame);
     DECISION(kWholeNode,
@@ -297,6 +300,9 @@ void Reconfiguration::CountBy(const Configuration& durable) {
   if (cleaner_.in_flight()) {
     return core_->seam.store->Barrier(core_->IfDurable([this, durable] { CountBy(durable); }));
   }
+  if (core_->row_path != nullptr && !PLANTED_BUG(kBundlesKeptOverChange))
+    core_->row_path->PromoteAll();
+  if (core_->failed) return;
   DECISION(kWholeNode, "counts quorums by {} from now on", durable);
   const std::vector<NodeId> before = members_->configuration.Nodes();
   if (!is_member()) members_->BeginGeneration();

@@ -113,6 +113,8 @@ void StateTransfer::OnRead(std::string name, bool read) {
     ++taken_;
     Object* object = objects_->Find(name);
     if (object != nullptr && object->log().needs_mark()) objects_->writer.MarkChosen(*object);
+    StoreHandle handle;
+    objects_->rows.Mark(objects_->rows.Find(name, &handle));
     // The default object stands for the objects that the others have removed. An object that got
     // its record here after the listing may be one of them, at an older version.
     if (IsDefaultObject(name)) {

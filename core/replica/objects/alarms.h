@@ -22,6 +22,11 @@ class Alarms {
   void Set(Object& object, const ProtocolStep::SetAlarm& set);
   // Cancels the object's timer.
   void Stop(Object& object);
+  // Lets the object's timer expire now.
+  void Expire(Object& object) {
+    Stop(object);
+    OnAlarm(object);
+  }
 
  private:
   void BackOff(Object& object, const ProtocolStep::SetAlarm& set);

@@ -10,12 +10,6 @@
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
-namespace {
-
-// A commit notice is delayed by this long, unless it is hurried.
-constexpr Duration kNoticeDelay = Milliseconds(2);
-
-}  // namespace
 
 void CommitNotices::Owe(Object& object) {
   CHECK(object.log().chosen_value() != nullptr);
@@ -23,7 +17,7 @@ void CommitNotices::Owe(Object& object) {
   owed_.push_back(object);
   if (armed_) return;
   armed_ = true;
-  core_->seam.executor->After(kNoticeDelay, core_->Guarded([this] { SendAll(); }));
+  core_->seam.executor->After(kDelay, core_->Guarded([this] { SendAll(); }));
 }
 
 void CommitNotices::SendAll() {

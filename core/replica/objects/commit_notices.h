@@ -11,6 +11,9 @@ namespace paxosstore {
 
 class CommitNotices {
  public:
+  // A commit notice is delayed by this long, unless it is hurried.
+  static constexpr Duration kDelay = Milliseconds(2);
+
   CommitNotices(ShardCore* core, Members* members) : core_(core), members_(members) {}
 
   // Queues a notice to the other replicas that the object's newest entry is chosen. It is sent

@@ -74,14 +74,7 @@ void Inheritance::Record(Object& object) {
   if (!IsLinked<UnrecordedTag>(object)) return;
   Unlink<UnrecordedTag>(object);
   object.host.inherited.reset();
-  ++object.host.writes_in_flight;
-  core_->seam.store->WriteState(object.name, state, core_->IfDurable([this, &object, state] {
-    --object.host.writes_in_flight;
-    const DecisionScope scope(object.name);
-    ProtocolStep step;
-    object.protocol.MarkDurable(state.chosen.Next(), state.pending, step);
-    objects_->CarryOut(object, std::move(step));
-  }));
+  core_->seam.store->WriteState(object.name, state, objects_->writer.AwaitPending(object));
 }
 
 // Idle objects of other slots in the same list are evicted too, so that the list is short next

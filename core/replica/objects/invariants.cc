@@ -74,11 +74,14 @@ void Objects::CheckInvariants(absl::FunctionRef<void(const Object&)> also) {
     const auto stored = core_->seam.store->SummaryOf(object.name);
     if (stored.has_value()) CHECK_LE(stored->chosen, object.log().chosen());
     inheritance.CheckInvariants(object);
+    forms.CheckInvariants(object);
     also(object);
   });
   notices_.CheckInvariants();
-  unanimity_.CheckInvariants();
+  unanimity.CheckInvariants();
   sender.CheckInvariants();
+  rows.CheckInvariants();
+  pending.CheckInvariants();
 }
 
 void Inheritance::CheckInvariants(const Object& object) const {
@@ -87,6 +90,21 @@ void Inheritance::CheckInvariants(const Object& object) const {
   CHECK(!IsDefaultObject(object.name));
   CHECK_EQ(object.writes_in_flight(), 0u);
   CHECK(!core_->seam.store->SummaryOf(object.name).has_value());
+}
+
+void ObjectForms::CheckInvariants(const Object& object) const {
+  CHECK(armed_ || !IsLinked<DemoteTag>(object));
+  if (core_->row_path == nullptr) return;
+  CHECK(!core_->row_path->IsActive(object.name));
+  StoreHandle handle;
+  const RowMemory* const memory = objects_->rows.Find(object.name, &handle).stored.memory;
+  if (memory == nullptr) return;
+  CHECK(!memory->cached() && !memory->learned && !memory->owned && !memory->bundled);
+}
+
+void RowTable::CheckInvariants() const {
+  CHECK_EQ(size_ == 0, bytes_ == 0);
+  CHECK_LE(unmarked_, size_);
 }
 
 void CommitNotices::CheckInvariants() const { CHECK(armed_ || owed_.empty()); }

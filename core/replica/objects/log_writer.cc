@@ -55,13 +55,25 @@ void LogWriter::Write(Object& object, Effects::Write& write) {
                            }));
 }
 
+Done LogWriter::AwaitPending(Object& object) {
+  ++object.host.writes_in_flight;
+  return core_->IfDurable([this, &object, entry = object.log().pending_entry(),
+                           state = object.log().pending().actual()] {
+    --object.host.writes_in_flight;
+    const DecisionScope scope(object.name);
+    ProtocolStep step;
+    object.protocol.MarkDurable(entry, state, step);
+    objects_->CarryOut(object, std::move(step));
+  });
+}
+
 // Corrects the store's count of live keys for this object. The store counts the keys of the entries
 // that it knows to be chosen, but the object in memory may have a newer chosen entry.
 void LogWriter::CountLive(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   const int64_t now = value == nullptr ? 0 : int64_t{value->live_keys} - object.host.live_in_store;
   if (now == object.host.live_difference) return;
-  live_difference_.Add(SlotOfObject(object.name), now - object.host.live_difference);
+  AddKeys(object.name, now - object.host.live_difference);
   object.host.live_difference = now;
 }
 

@@ -20,6 +20,9 @@ class LogWriter {
   // Starts to write to the store a log record that the object's Paxos protocol has produced, and
   // notifies the protocol when it is durable. A store error fails the shard.
   void Write(Object& object, Effects::Write& write);
+  // Returns the callback for a write or a barrier that makes the object's current acceptor state
+  // durable. The object stays in memory until then.
+  Done AwaitPending(Object& object);
   // Records in the store that the object's newest log entry is chosen.
   // REQUIRES: the store does not know that yet (ObjectLog::needs_mark).
   void MarkChosen(Object& object);
@@ -30,6 +33,10 @@ class LogWriter {
   // Updates the shard's key count with the number of keys in the object's newest chosen value. Call
   // this whenever that value may have changed.
   void CountLive(Object& object);
+  // Notes that the object has `more` keys than before beyond those that the store counts.
+  void AddKeys(std::string_view object, int64_t more) {
+    live_difference_.Add(SlotOfObject(object), more);
+  }
   // Returns the number of keys in `slots`, including changes that are known only in memory.
   uint64_t CountKeys(Slots slots) const;
 

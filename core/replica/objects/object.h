@@ -22,6 +22,7 @@ struct NoticeTag;
 struct ApplyTag;
 struct CopyTag;
 struct UnrecordedTag;
+struct DemoteTag;
 struct UncheckedTag;
 template <typename Tag>
 using ListHook =
@@ -38,6 +39,7 @@ struct Object : ListHook<RecencyTag>,
                 ListHook<ApplyTag>,
                 ListHook<CopyTag>,
                 ListHook<UnrecordedTag>,
+                ListHook<DemoteTag>,
                 ListHook<UncheckedTag> {
   Object(std::string object_name, ObjectProtocol its_protocol, const StorageEngine* its_engine)
       : name(std::move(object_name)), protocol(std::move(its_protocol)), held(its_engine, name) {}

@@ -22,7 +22,9 @@ Object* Objects::Get(std::string_view name) {
   if (group == nullptr) return nullptr;
   if (Object* object = Find(name); object != nullptr) return object;
   EntryStore& store = *core_->seam.store;
-  absl::StatusOr<LogState> stored = store.Load(name);
+  ObjectForms::TakenRow row = forms.TakeRow(name);
+  absl::StatusOr<LogState> stored =
+      row.state.has_value() ? *std::move(row.state) : store.Load(name);
   if (absl::IsDataLoss(stored.status()) && group->size > 1 && store.Forget(name)) {
     DECISION(name, "forgets its votes: {}", stored.status());
     stored = store.Load(name);
@@ -39,7 +41,7 @@ Object* Objects::Get(std::string_view name) {
   const Object* const inherits = unrecorded ? inheritance.DefaultOf(name) : nullptr;
   if (core_->failed) return nullptr;
   if (inherits != nullptr) *stored = StateOf(inherits->log());
-  if (PLANTED_BUG(kPendingNotLoaded)) stored->pending = {};
+  if (PLANTED_BUG(kPendingNotLoaded) && !row.bundled) stored->pending = {};
   // The replica must not vote until its bootstrap is durable: after a crash it would be neither a
   // new replica nor one that the others can vouch for.
   if (members_->generations.bootstrapping()) stored->recovering = true;
@@ -58,6 +60,7 @@ Object* Objects::Get(std::string_view name) {
       core_->seam.engine));
   object.host.live_in_store = live;
   if (unrecorded) inheritance.OnLoaded(object, inherits);
+  forms.Promote(object, row);
   Notify(&ObjectListener::OnLoaded, object);
   return core_->failed ? nullptr : &object;
 }
@@ -100,7 +103,14 @@ void Objects::Regroup() {
 
 bool Objects::Evict(std::string_view name) {
   Object* const object = Find(name);
-  if (object == nullptr) return true;
+  if (object == nullptr) {
+    StoreHandle handle;
+    const Row row = rows.Find(name, &handle);
+    if (row.stored.memory != nullptr && row.stored.memory->bundled) return false;
+    rows.Mark(row);
+    rows.Clear(row);
+    return true;
+  }
   if (!object->Idle()) return false;
   if (object->log().needs_mark()) writer.MarkChosen(*object);
   resident_.Remove(*object);
@@ -110,8 +120,12 @@ bool Objects::Evict(std::string_view name) {
 void Objects::EndTurn() {
   sender.EndTurn();
   const size_t keep = BUGGIFY(kEvictAtOnce) ? 0 : core_->options.resident_objects_max;
-  resident_.Shrink(keep, core_->options.resident_bytes_max, [this](Object& object) {
-    if (core_->failed) return;
+  const uint64_t keep_bytes = core_->options.resident_bytes_max;
+  // Objects and rows share the limits. Each form may use what the other leaves, or half.
+  const uint64_t objects_max = keep - std::min(rows.size(), keep / 2);
+  const uint64_t object_bytes_max = keep_bytes - std::min(rows.bytes(), keep_bytes / 2);
+  resident_.Shrink(objects_max, object_bytes_max, [this](Object& object) {
+    if (core_->failed || forms.SaveInRow(object)) return;
     DECISION(object.name, "evicts the object from memory at entry {}", object.log().chosen());
     // A replica that has lost its disk learns of a new object only from this notice.
     notices_.Send(object);
@@ -119,6 +133,9 @@ void Objects::EndTurn() {
     SOMETIMES(kMarkedOnLeaving);
     writer.MarkChosen(object);
   });
+  if (core_->failed) return;
+  rows.Shrink(keep - std::min(resident_.size(), objects_max),
+              keep_bytes - std::min(resident_.bytes(), object_bytes_max));
 }
 
 // --- carrying out protocol steps
@@ -129,7 +146,7 @@ void Objects::Propose(Object& object, ValuePtr value) {
   // The unanimous path is avoided under contention, because competing writers would split the
   // votes.
   const bool unanimous =
-      !object.IsContended() && unanimity_.Suits(object.log(), *value) && !BUGGIFY(kPrepareAnyway);
+      !object.IsContended() && unanimity.Suits(object.log(), *value) && !BUGGIFY(kPrepareAnyway);
   const bool fast = object.log().MayGoFast();
   ShardStats& stats = core_->stats;
   ++stats.entries_proposed;
@@ -154,7 +171,7 @@ void Objects::OnForwarded(const ForwardQuery& query) {
               "gets attempt {} of a write that has passed the preferred node {} by",
               query.round % kAttemptsMax + 1, preferred);
   if (preferred != core_->seam.self && !PLANTED_BUG(kDeadAwaitedTwice))
-    unanimity_.OnPassedBy(preferred);
+    unanimity.OnPassedBy(preferred);
 }
 
 void Objects::CarryOut(Object& object, ProtocolStep&& step) {
@@ -181,10 +198,11 @@ void Objects::OnChosen(Object& object) {
                                    *object.log().chosen_value());
   }
   Unlink<SettleTag>(object);
-  unanimity_.OnChosen(object.log(), std::exchange(object.host.two_voted_at, {}));
+  unanimity.OnChosen(object.log(), std::exchange(object.host.two_voted_at, {}));
   object.host.recovered = false;
   object.host.last_writer = object.log().chosen_value()->id.proposer;
   object.host.chosen_at = core_->Now();
+  forms.DemoteLater(object);
   Notify(&ObjectListener::OnChosen, object);
   if (core_->failed) return;
   // Until the store knows that this entry is chosen, it keeps the previous one, which may be large.
@@ -243,7 +261,14 @@ void Objects::Settle(Object& object) {
 
 std::optional<LogState> Objects::Recall(std::string_view name) {
   Object* object = Find(name);
-  if (object == nullptr) return std::nullopt;
+  if (object == nullptr) {
+    StoreHandle handle;
+    const Row row = rows.Find(name, &handle);
+    std::optional<LogState> state = forms.StateOfRow(row);
+    // Without a state, the store forgets the object, and so must the row.
+    state.has_value() ? rows.SkipMark(row) : rows.Clear(row);
+    return state;
+  }
   // No chosen mark has to be written, because the store receives the state returned below.
   if (object->log().needs_mark()) writer.TakeMark(*object);
   return StateOf(object->log());

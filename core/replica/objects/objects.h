@@ -17,7 +17,11 @@
 #include "core/replica/objects/inheritance.h"
 #include "core/replica/objects/log_writer.h"
 #include "core/replica/objects/object.h"
+#include "core/replica/objects/object_forms.h"
+#include "core/replica/objects/pending_watch.h"
 #include "core/replica/objects/resident_objects.h"
+#include "core/replica/objects/row_path.h"
+#include "core/replica/objects/row_table.h"
 #include "core/replica/objects/sender.h"
 
 namespace paxosstore {
@@ -43,18 +47,22 @@ class Objects {
       : inheritance(core, this),
         writer(core, this),
         sender(core, members),
+        rows(core, this),
+        forms(core, this, &resident_, &alarms_),
+        pending(core, this),
+        unanimity(core, &members->health),
         core_(core),
         members_(members),
         notices_(core, members),
-        unanimity_(core, &members->health),
-        alarms_(core, members, this, &unanimity_) {}
+
+        alarms_(core, members, this, &unanimity) {}
 
   // Sets the listeners that are notified of object events, in the order given. Call it before any
   // object is loaded.
   void SetListeners(std::vector<ObjectListener*> listeners) { listeners_ = std::move(listeners); }
 
-  // Returns the object, and loads it from the store if it is not in memory. Returns null if the
-  // store has failed, or if this replica does not hold the object.
+  // Returns the Object. If there is none, promotes the row, reading from the store what is not
+  // cached. Returns null if the store has failed, or if this replica does not hold the object.
   Object* Get(std::string_view name);
   // Returns the object if it is in memory, and null otherwise. Counts as a use, which delays
   // eviction.
@@ -101,7 +109,7 @@ class Objects {
   // Switches the objects in memory to their new replicas after a change of members. REQUIRES: no
   // request waits for an object that has moved away from this replica.
   void Regroup();
-  // Takes the object out of memory. Returns false if it is still in use.
+  // Takes the object out of memory, in either form. Returns false if it is still in use.
   bool Evict(std::string_view name);
 
   // Marks the object as possibly changed, so that the next CheckInvariants examines it.
@@ -114,6 +122,10 @@ class Objects {
   Inheritance inheritance;
   LogWriter writer;
   Sender sender;
+  RowTable rows;
+  ObjectForms forms;
+  PendingWatch pending;
+  Unanimity unanimity;
 
  private:
   NodeId OwnerOfFirstEntry(std::string_view name) const;
@@ -124,7 +136,6 @@ class Objects {
   Members* members_;
   ResidentObjects resident_;
   CommitNotices notices_;
-  Unanimity unanimity_;
   Alarms alarms_;
   std::vector<ObjectListener*> listeners_;
 };

@@ -11,12 +11,8 @@
 
 namespace paxosstore {
 
-// One request in progress.
-struct Op {
-  Request request;
-  // The callback that receives the request's result. It is null once the request is answered; a
-  // request that has timed out is kept while its proposal is undecided.
-  ResultFn done;
+// The progress of one request.
+struct OpState {
   Instant deadline;
   // True for an internal request that removes expired keys. It has no commands and no client.
   bool expire = false;
@@ -27,6 +23,8 @@ struct Op {
   bool writes = false;
   // True if the request is part of a Paxos proposal whose outcome is not known yet.
   bool proposed = false;
+  // True if the request can be served without an Object (rows/row_evaluator.h).
+  bool suits_row = false;
   // How a read is evaluated. kIfLong: in one go, unless it turns out to exceed
   // ShardOptions::read_elements_max. kSeveral: it did, so it runs in several steps between other
   // requests. kOne: in one go, without that limit.
@@ -38,7 +36,18 @@ struct Op {
   enum class TooLarge : uint8_t { kNo, kSuspected, kReading, kOnNewestState };
   TooLarge too_large = TooLarge::kNo;
 };
+
+// One request in progress.
+struct Op : OpState {
+  Request request;
+  // The callback that receives the request's result. It is null once the request is answered; a
+  // request that has timed out is kept while its proposal is undecided.
+  ResultFn done;
+};
 using OpPtr = std::unique_ptr<Op>;
+
+// Whether the object remembers the request, so that another attempt of it does not act again.
+inline bool IsTracked(const Op& op) { return op.request.id.client != ClientId(0) && op.writes; }
 
 // Commands merged into one proposal. An object has at most one batch: the next one starts when the
 // result of this one is known.

@@ -3,6 +3,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
+#include "core/replica/objects/objects.h"
 
 namespace paxosstore {
 
@@ -19,18 +20,21 @@ void PendingWatch::Arm(Duration delay) {
   core_->seam.executor->After(delay, core_->Guarded([this] { SettleDue(); }));
 }
 
+void PendingWatch::Settle(Object& object) {
+  Unlink<SettleTag>(object);
+  if (!object.log().HoldsPendingValue() || object.log().attempting()) return;
+  if (object.HasBatch() || object.protocol.reading()) return;
+  SOMETIMES(kSettleBegun);
+  DECISION(object.name, "settles entry {}, which has been pending for {}",
+           object.log().pending_entry(), core_->options.settle_after);
+  objects_->Settle(object);
+}
+
 void PendingWatch::SettleDue() {
   armed_ = false;
   const Instant now = core_->Now();
   while (!watched_.empty() && watched_.front().host.settle_at <= now) {
-    Object& object = watched_.front();
-    watched_.pop_front();
-    if (!object.log().HoldsPendingValue() || object.log().attempting()) continue;
-    if (object.HasBatch() || object.protocol.reading()) continue;
-    SOMETIMES(kSettleBegun);
-    DECISION(object.name, "settles entry {}, which has been pending for {}",
-             object.log().pending_entry(), core_->options.settle_after);
-    objects_->Settle(object);
+    Settle(watched_.front());
   }
   if (!watched_.empty()) Arm(watched_.front().host.settle_at - now);
 }

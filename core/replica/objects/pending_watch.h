@@ -4,9 +4,12 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_
 
-#include "core/replica/objects/objects.h"
+#include "core/replica/context/shard_core.h"
+#include "core/replica/objects/object.h"
 
 namespace paxosstore {
+
+class Objects;
 
 class PendingWatch {
  public:
@@ -15,6 +18,8 @@ class PendingWatch {
   // Starts the timeout after which this replica finishes the object's undecided entry. Call this
   // when it has accepted a new value of another replica there.
   void Watch(Object& object);
+  // Starts to finish the object's undecided entry now, unless a request is doing so already.
+  void Settle(Object& object);
 
   // Checks that a timer runs while any object with an undecided entry is watched, and that the
   // watched objects are ordered by deadline.

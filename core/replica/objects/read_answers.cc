@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/paxoslog/default_object.h"
@@ -10,11 +11,11 @@
 namespace paxosstore {
 namespace {
 
-std::optional<StoredObjects::Summary> SummaryOrInherited(const StoredObjects& store,
-                                                         std::string_view object) {
-  const std::optional<StoredObjects::Summary> own = store.SummaryOf(object);
-  if (own.has_value() || store.counts().defaults == 0) return own;
-  return store.SummaryOf(DefaultObjectOf(SlotOfObject(object)));
+StoredRow RowOrInherited(EntryStore& store, std::string_view object) {
+  StoreHandle handle, of_default;
+  const StoredRow own = store.FindRow(object, &handle);
+  if (own.memory != nullptr || store.counts().defaults == 0) return own;
+  return store.FindRow(DefaultObjectOf(SlotOfObject(object)), &of_default);
 }
 
 }  // namespace
@@ -36,32 +37,46 @@ void ReadAnswers::Receive(NodeId from, const ReadBundle& bundle) {
     members_->Send(from, std::make_shared<const Message>(std::move(unchanged)));
 }
 
-// Returns whether the full answer would be Unchanged(query). An object leaves memory only when its
-// votes are durable, so the store never reveals a vote too early.
-bool ReadAnswers::IsUnchanged(const ReadQuery& query) const {
+ItemSet ReadAnswers::Receive(NodeId from, uint64_t round, std::span<const BundleItem> items) {
+  ItemSet unchanged = 0;
+  for (size_t i = 0; i < items.size() && !core_->failed; ++i) {
+    const BundleItem& item = items[i];
+    if (!members_->groups.Share(from, item.object)) continue;
+    if (IsUnchanged(item.object, item.chosen, round) && !BUGGIFY(kLeaveRowPath)) {
+      unchanged |= OnlyItem(i);
+    } else {
+      AnswerInFull(from, {std::string(item.object), round, item.chosen});
+    }
+  }
+  return unchanged;
+}
+
+// Returns whether the full answer would be Unchanged. The vote of a row may not be durable yet, but
+// it only leads to the full answer, which knows that.
+bool ReadAnswers::IsUnchanged(std::string_view name, EntryId version, uint64_t round) const {
   // Only the full answer lists the objects that do not inherit from the default object.
-  if (IsDefaultObject(query.object)) return false;
+  if (IsDefaultObject(name)) return false;
   EntryId chosen;
   bool pending = false;
   bool recovering = !core_->seam.store->generations().knows_all;
-  if (const Object* object = objects_->Peek(query.object)) {
+  if (const Object* object = objects_->Peek(name)) {
     if (objects_->sender.IsWritingLarge(*object)) return false;
     chosen = object->log().chosen();
     pending = !object->log().pending().durable().promised.IsNone();
     recovering = !object->log().vouches();
   } else if (members_->generations.bootstrapping()) {
     return false;
-  } else if (const auto stored = SummaryOrInherited(*core_->seam.store, query.object)) {
-    chosen = stored->chosen;
-    pending = stored->pending;
-    recovering = stored->recovering;
+  } else if (const StoredRow row = RowOrInherited(*core_->seam.store, name);
+             row.memory != nullptr) {
+    chosen = MUTATE(kRowAnswersWithStoredVersion, VersionOf(row), row.chosen);
+    pending = !row.promised.IsNone() && !HasLearned(row);
+    recovering = row.recovering;
   }
-  const bool unchanged = chosen == query.chosen &&
-                         (!pending || PLANTED_BUG(kUnchangedDespitePending)) &&
+  const bool unchanged = chosen == version && (!pending || PLANTED_BUG(kUnchangedDespitePending)) &&
                          (!recovering || PLANTED_BUG(kUnchangedThoughForgotten));
-  DECISION_IF(unchanged, query.object,
+  DECISION_IF(unchanged, name,
               "confirms to query {} that entry {} is unchanged (pending: {}, recovering: {})",
-              query.round, chosen, pending, recovering);
+              round, chosen, pending, recovering);
   return unchanged;
 }
 

@@ -19,9 +19,15 @@ class ReadAnswers {
   // Answers several read queries of `from`. Ignores those about objects that this replica and
   // `from` do not both hold.
   void Receive(NodeId from, const ReadBundle& bundle);
+  // Returns the unchanged ones among the `items` of the read bundle `round`, and sends `from` a
+  // full answer about each of the others.
+  ItemSet Receive(NodeId from, uint64_t round, std::span<const BundleItem> items);
 
  private:
-  bool IsUnchanged(const ReadQuery& query) const;
+  bool IsUnchanged(const ReadQuery& query) const {
+    return IsUnchanged(query.object, query.chosen, query.round);
+  }
+  bool IsUnchanged(std::string_view name, EntryId version, uint64_t round) const;
   void AnswerInFull(NodeId to, const ReadQuery& query);
 
   ShardCore* core_;

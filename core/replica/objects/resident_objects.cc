@@ -30,6 +30,7 @@ Object* ResidentObjects::Find(std::string_view name) {
 }
 
 const Object* ResidentObjects::Peek(std::string_view name) const {
+  if (size_ == 0) return nullptr;
   const Wanted wanted(name);
   const auto& table = by_name_[wanted.table()];
   const auto found = table.find(wanted);

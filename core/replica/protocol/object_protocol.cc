@@ -32,13 +32,29 @@ ReadRound::Report OwnReport(const ObjectLog& log) {
 
 // --- reading
 
-void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
-                               ProtocolStep& step) {
+std::optional<ReplicaSet> FewestToAsk(const Group& group, ReplicaSet silent) {
+  ReplicaSet answers = ReplicaSet().set(group.self);
+  for (size_t next = 1; next < group.size && !group.IsQuorum(answers); ++next) {
+    const ReplicaIndex i = (group.self + next) % group.size;
+    if (silent[i]) SOMETIMES(kSilentLeftOut);
+    answers[i] = !silent[i];
+  }
+  if (!group.IsQuorum(answers)) return std::nullopt;
+  return answers.reset(group.self);
+}
+
+void ObjectProtocol::ResumeRead(uint64_t round, bool all_asked) {
   CHECK(!reading());
   read_.emplace();
   read_->number = round;
-  read_->settles = settles;
+  read_->all_asked = all_asked;
   read_->reports[group_->self] = OwnReport(log_);
+}
+
+void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
+                               ProtocolStep& step) {
+  ResumeRead(round, /*all_asked=*/false);
+  read_->settles = settles;
   resends_ = 0;
   if (!PLANTED_BUG(kReadWithoutMajority)) AskOthers(/*all=*/BUGGIFY(kAskAll), silent, step);
   if (!log_.attempting()) Set(Alarm::kResend, {Wait::Kind::kHedge, {}}, step);
@@ -47,18 +63,10 @@ void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
 // Unless `all` is set, asks only as many replicas as a quorum needs, and skips the silent ones.
 // Only speed depends on that choice, because a retry asks all replicas.
 void ObjectProtocol::AskOthers(bool all, ReplicaSet silent, ProtocolStep& step) {
-  ReplicaSet ask;
-  ReplicaSet answers = ReplicaSet().set(group_->self);
-  for (size_t next = 1; next < group_->size; ++next) {
-    const ReplicaIndex i = (group_->self + next) % group_->size;
-    if (silent[i] && !all) SOMETIMES(kSilentLeftOut);
-    if (read_->reports[i].here || (silent[i] && !all)) continue;
-    if (!all && group_->IsQuorum(answers)) break;
-    ask.set(i);
-    answers.set(i);
-  }
-  if (!all && !group_->IsQuorum(answers)) return AskOthers(/*all=*/true, silent, step);
-  read_->all_asked = all;
+  const std::optional<ReplicaSet> fewest = all ? std::nullopt : FewestToAsk(*group_, silent);
+  const ReplicaSet ask =
+      fewest.value_or(group_->Where([this](ReplicaIndex i) { return !read_->reports[i].here; }));
+  read_->all_asked = !fewest.has_value();
   DECISION(CurrentObject(), "asks nodes {} to confirm entry {} in query {} (silent: {})",
            group_->NodesIn(ask), log_.chosen(), read_->number, group_->NodesIn(silent));
   step.actions.emplace_back(ProtocolStep::Ask{ask, read_->number, /*for_read=*/true});

@@ -24,6 +24,10 @@
 
 namespace paxosstore {
 
+// Returns the fewest other replicas that confirm a read together with this one, leaving out the
+// `silent` ones; nullopt if the rest is no quorum.
+std::optional<ReplicaSet> FewestToAsk(const Group& group, ReplicaSet silent);
+
 class ObjectProtocol {
  public:
   // The initial delays before a resend and before a retried proposal. They grow with each
@@ -93,6 +97,17 @@ class ObjectProtocol {
   // chosen there. With `unanimous` it skips the prepare but needs the votes of all three replicas.
   // REQUIRES: MayPropose; for `unanimous`, also log().MayGoUnanimous().
   void Propose(ValuePtr value, ProtocolStep& step, bool unanimous = false);
+
+  // --- taking the place of a row (core/paxoslog/row.h)
+
+  // Continues where the row has stopped. Call it before any other method that changes the protocol.
+  void Resume(const RowHistory& history) { log_.Resume(history); }
+  // Continues the read `round`, whose queries have left in a bundle.
+  void ResumeRead(uint64_t round, bool all_asked);
+  // Sets the alarm that repeats the resumed attempt or read after `delay`.
+  void ResendIn(Duration delay, ProtocolStep& step) {
+    Set(Alarm::kResend, {Wait::Kind::kAnswer, delay}, step);
+  }
 
   // --- events
 

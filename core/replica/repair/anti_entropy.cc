@@ -149,9 +149,7 @@ AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects) 
 // (see ObjectLog::needs_mark).
 void AntiEntropy::UseMemory(std::vector<VersionDigest::Item>& items) const {
   for (VersionDigest::Item& item : items) {
-    if (const Object* object = objects_->Peek(item.object); object != nullptr) {
-      item.chosen = object->log().chosen();
-    }
+    item.chosen = objects_->rows.Version(item.object);
   }
 }
 
@@ -223,6 +221,12 @@ void AntiEntropy::RepairPage(const Page& page) {
 // entry is known to be chosen, and otherwise queues the object for Settle. Returns false if the
 // store has failed.
 bool AntiEntropy::MarkOrNote(const std::string& name) {
+  StoreHandle handle;
+  const Row row = objects_->rows.Find(name, &handle);
+  if (HasLearned(row.stored) || (row.stored.memory != nullptr && row.stored.memory->bundled)) {
+    objects_->rows.Mark(row);
+    return true;
+  }
   Object* object = objects_->Get(name);
   if (object == nullptr) return false;
   if (!object->Idle()) return true;

@@ -279,6 +279,8 @@ void Rejoining::PutAside(NodeId other, Generation generation) {
            generation);
   members_->generations.LearnGeneration(other, generation);
   if (PLANTED_BUG(kEarlierGenerationBelieved)) return;
+  if (core_->row_path != nullptr && !PLANTED_BUG(kBitsKeptAfterLoss))
+    core_->row_path->PromoteBundled();
   objects_->ForEach([other](Object& object) {
     const DecisionScope scope(object.name);
     const Group& group = object.log().group();

@@ -15,18 +15,18 @@ void ChangeWatch::Await(const std::string& name, EntryId newer_than, Work work) 
   core_->seam.executor->After(kMost, core_->Guarded([this, name, number] { End(name, number); }));
 }
 
-void ChangeWatch::OnChosen(const Object& object) {
+void ChangeWatch::OnChosen(std::string_view object, EntryId version) {
   if (watches_.empty()) return;
-  const auto found = watches_.find(object.name);
+  const auto found = watches_.find(object);
   if (found == watches_.end()) return;
   std::vector<uint64_t> ended;
   for (const auto& [number, watch] : found->second) {
-    if (object.log().chosen() > watch.newer_than) ended.push_back(number);
+    if (version > watch.newer_than) ended.push_back(number);
   }
   // The work is posted, because an entry may be chosen in the middle of a protocol step.
   for (const uint64_t number : ended) {
     core_->seam.executor->Post(
-        core_->Guarded([this, name = object.name, number] { End(name, number); }));
+        core_->Guarded([this, name = found->first, number] { End(name, number); }));
   }
 }
 

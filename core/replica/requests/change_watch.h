@@ -23,7 +23,8 @@ class ChangeWatch {
   // Runs `work` when the object has a chosen entry newer than `newer_than`, possibly at once, and
   // after kMost at the latest. Drops `work` if the store fails.
   void Await(const std::string& object, EntryId newer_than, Work work);
-  void OnChosen(const Object& object);
+  // Call this when `version` has become the object's newest chosen entry.
+  void OnChosen(std::string_view object, EntryId version);
 
   // Checks that `watches_` has entries only for objects whose change some node is waiting for.
   void CheckInvariants() const;
@@ -39,7 +40,7 @@ class ChangeWatch {
   Objects* objects_;
   // The pending waits for a change: maps an object's name to its watches, each keyed by a unique
   // serial number.
-  std::map<std::string, std::map<uint64_t, Watch>> watches_;
+  std::map<std::string, std::map<uint64_t, Watch>, std::less<>> watches_;
   uint64_t last_number_ = 0;
 };
 

@@ -17,19 +17,9 @@ bool Evaluator::Decode(Object& object) {
   object.decoded.state = {};
   object.decoded.window = {};
   ForgetChanges(object);
-  if (const ValuePtr& value = object.log().chosen_value(); value != nullptr) {
-    absl::StatusOr<model::ObjectState> state = model::DecodeObjectState(value->payload);
-    absl::StatusOr<RequestWindow> window = RequestWindow::Decode(value->window);
-    if (!state.ok() || !window.ok()) {
-      core_->Fail(absl::DataLossError("object " + object.name + ": entry " +
-                                      ToString(object.log().chosen()) + ": malformed value"));
-      return false;
-    }
-    object.decoded.state = *std::move(state);
-    if (!(PLANTED_BUG(kRequestIdsForgottenAtRestart) && object.IsAsLoaded())) {
-      object.decoded.window = *std::move(window);
-    }
-  }
+  const ValuePtr& value = object.log().chosen_value();
+  if (value != nullptr && !Decode(object, object.log().chosen(), *value)) return false;
+  if (PLANTED_BUG(kRequestIdsForgottenAtRestart) && object.IsAsLoaded()) object.decoded.window = {};
   DECISION_IF(!object.log().IsUnwritten(), object.name,
               "decodes entry {}, and remembers the requests of {} clients above entry {}",
               object.log().chosen(), object.decoded.window.clients().size(),
@@ -37,6 +27,19 @@ bool Evaluator::Decode(Object& object) {
   object.decoded.entry = object.log().chosen();
   objects_->Weigh(object);
   return true;
+}
+
+bool Evaluator::DecodeProposed(Object& object) {
+  return Decode(object, object.log().pending_entry(), *object.log().pending().actual().value);
+}
+
+bool Evaluator::Decode(Object& object, EntryId entry, const Value& value) {
+  if (model::DecodeObjectState(value.payload, &object.decoded.state) &&
+      object.decoded.window.Parse(value.window))
+    return true;
+  core_->Fail(absl::DataLossError("object " + object.name + ": entry " + ToString(entry) +
+                                  ": malformed value"));
+  return false;
 }
 
 void Evaluator::ForgetChanges(Object& object) {
@@ -52,13 +55,6 @@ namespace {
 // A token that is further ahead of the cluster's time is not accepted. It would raise the token
 // floor above the tokens of all honest clients.
 constexpr uint64_t kTokenAheadMaxUs = 1'000'000;
-
-// If the clocks were wrong, the window's token bound may already be in the future. The token just
-// above that bound does no harm, and is accepted.
-bool IsFromFuture(uint64_t token, uint64_t now, const RequestWindow& window) {
-  return token > now + kTokenAheadMaxUs && token - 1 > window.TokenBound() &&
-         !PLANTED_BUG(kFutureTokenAccepted);
-}
 
 // Whether a watched key is also compared by version. The version belongs to the whole object, so a
 // string that shares its object with other keys is compared by value alone. A collection needs the
@@ -76,6 +72,13 @@ bool IsAsSeen(Object& object, const SeenKey& seen) {
 }
 
 }  // namespace
+
+// If the clocks were wrong, the window's token bound may already be in the future. The token just
+// above that bound does no harm, and is accepted.
+bool IsFromFuture(uint64_t token, uint64_t now, const RequestWindow& window) {
+  return token > now + kTokenAheadMaxUs && token - 1 > window.TokenBound() &&
+         !PLANTED_BUG(kFutureTokenAccepted);
+}
 
 bool Evaluator::IsOutdated(const Object& object, const Request& request) {
   return std::ranges::any_of(request.unchanged, [&](const SeenKey& seen) {
@@ -174,7 +177,7 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
     SOMETIMES(kRequestForgotten);
     why = kRequestForgotten;
   } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.decoded.window)) {
-    why = "the request's token is ahead of the cluster's time";
+    why = kTokenAhead;
   } else {
     DECISION(object.name,
              "takes {} with token {} for new: it remembers request {} of the client, and all above "

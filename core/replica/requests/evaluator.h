@@ -13,6 +13,11 @@ namespace paxosstore {
 // The error text for a request that is older than the object's record of recent request ids, so
 // that it is unknown whether an earlier attempt took effect.
 inline constexpr char kRequestForgotten[] = "the object has forgotten requests as old as this one";
+// The reason of a request that has expired because its token is from the future.
+inline constexpr char kTokenAhead[] = "the request's token is ahead of the cluster's time";
+
+// Returns whether a request's `token` is too far ahead of the cluster's time `now` to be accepted.
+bool IsFromFuture(uint64_t token, uint64_t now, const RequestWindow& window);
 
 class Evaluator {
  public:
@@ -23,6 +28,8 @@ class Evaluator {
   // `object.decoded.window` (its recent request ids, for deduplication). Returns false, and fails
   // the shard, if the entry is malformed.
   bool Decode(Object& object);
+  // Like Decode, for the value that the object's row has proposed.
+  bool DecodeProposed(Object& object);
   // Discards the in-memory changes to the object's elements (hash fields, list items and the like),
   // so that they are again those of the newest chosen log entry.
   static void ForgetChanges(Object& object);
@@ -56,6 +63,8 @@ class Evaluator {
   static bool IsOutdated(const Object& object, const Request& request);
 
  private:
+  bool Decode(Object& object, EntryId entry, const Value& value);
+
   ShardCore* core_;
   Objects* objects_;
   RequestQueue* queue_;

@@ -13,7 +13,9 @@
 namespace paxosstore {
 
 void Requests::CheckInvariants() const {
-  CHECK(queue.size() == 0 || queue.HasScheduled() || !deadlines.empty() || !long_reads_.empty());
+  const bool has_rows = core_->row_path != nullptr && !core_->row_path->idle();
+  CHECK(queue.size() == 0 || has_rows || queue.HasScheduled() || !deadlines.empty() ||
+        !long_reads_.empty());
   queue.CheckInvariants();
   deadlines.CheckInvariants();
   listing.CheckInvariants();

@@ -8,9 +8,12 @@
 #include "core/base/decision.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
+#include "core/model/seed.h"
 
 namespace paxosstore {
 namespace {
+
+constexpr size_t kSpareOpsMax = 2048;
 
 // Whether the result evidently belongs to a different request. The answer to a request with an id
 // may be a remembered one, and a client may have reused the id.
@@ -22,12 +25,25 @@ bool IsAnswerToAnother(const Request& request, const Result& result) {
 
 }  // namespace
 
+OpPtr RequestQueue::NewOp(Request& request, ResultFn& done) {
+  if (spare_.empty()) spare_.push_back(std::make_unique<Op>());
+  OpPtr op = std::move(spare_.back());
+  spare_.pop_back();
+  static_cast<OpState&>(*op) = {};
+  MoveAndRecycle(request, op->request);
+  op->done = std::move(done);
+  for (model::Command& command : op->request.commands) {
+    if (NeedsSeed(command)) AddSeed(command, core_->seam.random->Next(Draw::kClient));
+    op->writes |= command.MayWrite();
+  }
+  return op;
+}
+
 void RequestQueue::Add(Object& object, OpPtr op) {
   CHECK(op->done != nullptr);
-  op->deadline = core_->Now() + core_->options.request_timeout;
+  Open(*op, core_->Now());
   DECISION(object.name, "queues {} behind {} requests", op->request, object.requests.queued.size());
   object.requests.queued.push_back(std::move(op));
-  ++size_;
   core_->scheduler->OnActivity(object);
   Reschedule(object);
 }
@@ -80,7 +96,7 @@ void RequestQueue::Finish(OpPtr op, Result result) {
               "this request id was used for another request",
               /*for_good=*/true};
   }
-  const Instant now = core_->Now();
+  const Instant now = core_->TimeOfTurn();
   core_->repair.NoteRequest(now, now - op->deadline + core_->options.request_timeout);
   ShardStats& stats = core_->stats;
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);
@@ -88,15 +104,19 @@ void RequestQueue::Finish(OpPtr op, Result result) {
   if (result.outcome == Outcome::kRefused) ++stats.refused;
   // A request without a callback has timed out and was answered already.
   if (op->done != nullptr) Answer(*op, std::move(result));
+  if (spare_.size() == kSpareOpsMax) return;
+  ReleaseLargeBuffers(op->request);
+  spare_.push_back(std::move(op));
 }
 
-void RequestQueue::Answer(Op& op, Result result) {
+void RequestQueue::Answer(Op& op, Result&& result) {
   CHECK(op.done != nullptr);
   DECISION_IF(!op.request.commands.empty(), op.request.object, "answers {}: {}", op.request,
               result);
   CHECK(!op.proposed || result.outcome == Outcome::kUnknown);
   if (op.request.id.client != ClientId(0)) result.token = std::max(result.token, Token());
-  Answer(std::exchange(op.done, nullptr), std::move(result));
+  Answer(std::move(op.done), std::move(result));
+  op.done = nullptr;
 }
 
 void RequestQueue::Refuse(OpPtr op, Outcome outcome, std::string reason) {
@@ -120,11 +140,14 @@ uint64_t RequestQueue::Token() const {
 
 void RequestQueue::HandOutResults() {
   if (finished_.empty()) return;
-  auto hand_out = [alive = core_->alive, finished = std::exchange(finished_, {})]() mutable {
-    for (Finished& f : finished) {
+  auto hand_out = [this, alive = core_->alive, finished = std::exchange(finished_, {})]() mutable {
+    for (auto& [done, result] : finished) {
       if (!*alive) return;  // a callback may destroy this shard
-      std::move(f.done)(std::move(f.result));
+      std::move(done)(std::move(result));
     }
+    finished.clear();
+    if (*alive && finished_.empty() && finished.capacity() <= kSpareOpsMax)
+      finished_.swap(finished);
   };
   // Submit itself finishes nothing, unless it finds that the store has failed.
   if (!core_->failed) return hand_out();

@@ -17,9 +17,18 @@ class RequestQueue {
  public:
   RequestQueue(ShardCore* core, const ShardClock* clock) : core_(core), clock_(clock) {}
 
+  // Takes a client's request, and draws the seeds of its commands. `request` gets the buffers of a
+  // finished one in exchange (MoveAndRecycle).
+  OpPtr NewOp(Request& request, ResultFn& done);
   // Queues a request. The requests of one turn of the event loop are processed together at its end,
   // so requests that arrive together are batched.
   void Add(Object& object, OpPtr op);
+  // Counts a request that arrived at `now`, and sets its deadline. The caller queues it, and must
+  // pass it to Finish or Refuse in the end.
+  void Open(Op& op, Instant now) {
+    op.deadline = now + core_->options.request_timeout;
+    ++size_;
+  }
   // Schedules the object's queued requests to be processed in a later task of the executor.
   void Reschedule(Object& object);
   // Puts requests back at the front of the object's queue, in their order, for example because
@@ -38,9 +47,9 @@ class RequestQueue {
   // proposal may still be chosen.
   // REQUIRES: `op` was not answered yet. If it is in an undecided proposal, the outcome is
   // kUnknown.
-  void Answer(Op& op, Result result);
-  void Answer(ResultFn done, Result result) {
-    finished_.push_back({std::move(done), std::move(result)});
+  void Answer(Op& op, Result&& result);
+  void Answer(ResultFn&& done, Result&& result) {
+    finished_.emplace_back(std::move(done), std::move(result));
   }
   // Runs the callbacks of all buffered results. Call this at the end of each task of the event loop
   // (Turn), when no object is in the middle of an update.
@@ -62,16 +71,14 @@ class RequestQueue {
  private:
   void AdvanceDirty();
 
-  struct Finished {
-    ResultFn done;
-    Result result;
-  };
+  using Finished = std::pair<ResultFn, Result>;
   ShardCore* core_;
   const ShardClock* clock_;
   uint64_t size_ = 0;
   std::vector<Object*> dirty_;
   bool posted_ = false;
   std::vector<Finished> finished_;
+  std::vector<OpPtr> spare_;  // Finished requests, which are kept for their memory.
 };
 
 }  // namespace paxosstore

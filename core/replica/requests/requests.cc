@@ -8,7 +8,6 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
-#include "core/model/seed.h"
 #include "core/replica/objects/object_names.h"
 
 namespace paxosstore {
@@ -120,7 +119,7 @@ bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
   return state != LongReads::State::kUnknown;
 }
 
-void Requests::Submit(Request request, ResultFn done) {
+void Requests::Submit(Request&& request, ResultFn&& done) {
   const bool has_tokens = core_->seam.store->data_format() >= kDataFormatOfTokens;
   if (request.id.IsNamedByClient() && has_tokens && !PLANTED_BUG(kLateFirstAttemptActs))
     request.id.first = false;
@@ -128,7 +127,7 @@ void Requests::Submit(Request request, ResultFn done) {
   Queue(std::move(request), std::move(done));
 }
 
-void Requests::Queue(Request request, ResultFn done) {
+void Requests::Queue(Request&& request, ResultFn&& done) {
   const auto refuse = [&](const char* why) {
     DECISION(request.object, "refuses {}, with {} requests open: {}", request, queue.size(), why);
     queue.RefuseLater(std::move(done), why);
@@ -152,6 +151,7 @@ void Requests::Queue(Request request, ResultFn done) {
   if (request.id.token != 0 && core_->seam.store->data_format() < kDataFormatOfTokens) {
     return refuse("tokens need data format 13; upgrade and connect all nodes");
   }
+  if (core_->row_path != nullptr && core_->row_path->Admit(*group, request, done)) return;
   Turn turn(core_);
   Object* object = objects_->Get(request.object);
   if (object == nullptr) return refuse("this shard has stopped");
@@ -161,17 +161,10 @@ void Requests::Queue(Request request, ResultFn done) {
     SOMETIMES(kRefusedForOverload);
     return refuse("too many requests are waiting for this object");
   }
-  for (model::Command& command : request.commands) {
-    if (NeedsSeed(command)) AddSeed(command, core_->seam.random->Next(Draw::kClient));
-  }
   DECISION_IF(core_->seam.store->ShortOfRoom(), request.object,
               "admits {} while it is short of disk space (may need more: {})", request,
               MayGrow(request));
-  auto op = std::make_unique<Op>();
-  op->writes = MayWrite(request);
-  op->request = std::move(request);
-  op->done = std::move(done);
-  queue.Add(*object, std::move(op));
+  queue.Add(*object, queue.NewOp(request, done));
 }
 
 bool Requests::HasEarlier(const Request& request) const {
@@ -224,8 +217,29 @@ void Requests::OnChosen(Object& object) {
   if (!core_->failed) fairness.OnChosen(object, won);
   if (object.decoded.entry != object.log().chosen()) object.ForgetDecoded();
   if (!core_->failed) evaluator_.KeepQueueCurrent(object);
-  waiting.OnChosen(object.name);
-  changes.OnChosen(object);
+  WakeWaiters(object.name, object.log().chosen());
+}
+
+void Requests::WakeWaiters(std::string_view object, EntryId version) {
+  waiting.OnChosen(object);
+  changes.OnChosen(object, version);
+}
+
+void Requests::TakeOver(Object& object, Batch started, std::vector<OpPtr> queued) {
+  DECISION(object.name, "takes over {} started and {} queued requests from the row",
+           started.ops.size(), queued.size());
+  if (PLANTED_BUG(kPromotionReversesQueue)) std::ranges::reverse(queued);
+  queue.PutBack(object, std::move(queued));
+  if (object.log().attempting() && !PLANTED_BUG(kPromotedItemProposedAgain)) {
+    object.requests.batch = std::move(started);
+    if (!evaluator_.DecodeProposed(object)) return;
+  } else if (object.protocol.reading()) {
+    object.requests.reading = std::move(started.ops);
+  } else {
+    queue.PutBack(object, std::move(started.ops));
+  }
+  OnActivity(object);
+  if (object.HasQueued()) queue.Reschedule(object);
 }
 
 void Requests::RefuseAll(const char* why) {

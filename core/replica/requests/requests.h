@@ -33,10 +33,10 @@ class Requests final : public RequestScheduler, public ObjectListener {
   // Executes a client request and passes its result to `done`, never inside this call. A blocking
   // command (BLPOP) may wait for data. The request is refused if this replica does not hold the
   // object, is overloaded, lacks disk space or a quorum for writes, or has too old a data format.
-  void Submit(Request request, ResultFn done);
+  void Submit(Request&& request, ResultFn&& done);
   // Executes a request like Submit, except that a blocking command (BLPOP) does not wait for data:
   // if there is none, it gets an empty reply.
-  void Queue(Request request, ResultFn done);
+  void Queue(Request&& request, ResultFn&& done);
   // Returns whether this replica already has an earlier attempt of the forwarded `query` as a long
   // read (one that is evaluated in steps), so that the query must not be executed again. If that
   // read has begun, also notifies `from` that it should keep waiting.
@@ -52,6 +52,11 @@ class Requests final : public RequestScheduler, public ObjectListener {
   void Advance(Object& object) override;
   void Reschedule(Object& object) override { queue.Reschedule(object); }
   void RescheduleAll() override;
+  void WakeWaiters(std::string_view object, EntryId version) override;
+
+  // Gives `object` the requests of the row that it has replaced. `started` belongs to the attempt
+  // or the read that the object has resumed, if any, and `queued` arrived after it.
+  void TakeOver(Object& object, Batch started, std::vector<OpPtr> queued);
   // Returns whether an earlier request of the same connection for the same object is unanswered.
   bool HasEarlier(const Request& request) const;
   // Ends all requests because the shard stops. Requests that were proposed may still take effect;
@@ -67,7 +72,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   // True if no request is in progress.
   bool idle() {
     return deadlines.active().empty() && !queue.HasScheduled() && long_reads_.empty() &&
-           answers.empty();
+           answers.empty() && (core_->row_path == nullptr || core_->row_path->idle());
   }
 
   // Checks that the count of open requests is nonzero only if some component holds a request, and

@@ -113,14 +113,14 @@ void Waiting::CheckMajorities() {
   if (!crowds_.empty()) CheckMajoritiesLater();
 }
 
-void Waiting::OnChosen(const std::string& object) {
+void Waiting::OnChosen(std::string_view object) {
   if (crowds_.empty() || PLANTED_BUG(kWaitersNotWoken)) return;
   const auto found = crowds_.find(object);
   if (found == crowds_.end()) return;
   DECISION(object, "wakes {} blocked requests: the object has changed",
            found->second.waiters.size());
   found->second.changed = true;
-  if (found->second.open == 0) ServeAfter({}, object);
+  if (found->second.open == 0) ServeAfter({}, found->first);
 }
 
 // Schedules the object's waiters to be served after `pause`. They are never served synchronously,

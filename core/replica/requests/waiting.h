@@ -58,7 +58,7 @@ class Waiting {
   bool WaitsFor(const std::string& object) const { return crowds_.contains(object); }
   // Call this when the object has a newer chosen entry. The requests that are blocked on the object
   // then check it for data again.
-  void OnChosen(const std::string& object);
+  void OnChosen(std::string_view object);
   // Ends the blocked request whose Request::waiter id is `waiter`: with an UNBLOCKED error if
   // `with_error` is true, and otherwise as if it had timed out. Returns false if there is no such
   // request. If a pop for it is already in flight, it still gets what that pop takes.
@@ -150,7 +150,7 @@ class Waiting {
   auto InTurn(F work);
 
   const Context context_;
-  std::map<std::string, Crowd> crowds_;
+  std::map<std::string, Crowd, std::less<>> crowds_;
   // True while a timer is set for the next check that each object's majority is reachable.
   bool checks_majorities_ = false;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

@@ -19,14 +19,6 @@
 namespace paxosstore {
 namespace {
 
-uint32_t SecondsOf(int64_t expiry_ms) {
-  const int64_t rounded_up = expiry_ms / 1000 + (expiry_ms % 1000 > 0 ? 1 : 0);
-  return static_cast<uint32_t>(std::clamp<int64_t>(rounded_up, 1, UINT32_MAX));
-}
-
-// Whether the object remembers the request, so that another attempt of it does not act again.
-bool IsTracked(const Op& op) { return op.request.id.client != ClientId(0) && op.writes; }
-
 // Whether the request must not be batched. An entry must not wait for a long read, nor fail because
 // of one request that is too large.
 bool GoesAlone(const OpPtr& op) {
@@ -66,6 +58,13 @@ bool IsWatch(const OpPtr& op) {
 }
 
 }  // namespace
+
+Value::Expiry ExpiryOf(const model::StoredKeys& keys) {
+  if (keys.expiring == 0) return {};
+  const int64_t first_s = keys.first_expiry_ms / 1000 + (keys.first_expiry_ms % 1000 > 0 ? 1 : 0);
+  return {static_cast<uint32_t>(keys.expiring),
+          static_cast<uint32_t>(std::clamp<int64_t>(first_s, 1, UINT32_MAX))};
+}
 
 void Writer::StartNext(Object& object) {
   CHECK(object.HasQueued());
@@ -235,9 +234,7 @@ ValuePtr Writer::MakeValue(Object& object) {
   }
   const model::StoredKeys keys = CountKeys(object.decoded.state);
   value->live_keys = IsMembersObject(object.name) ? 0 : static_cast<uint32_t>(keys.count);
-  if (keys.expiring > 0) {
-    value->expiry = {static_cast<uint32_t>(keys.expiring), SecondsOf(keys.first_expiry_ms)};
-  }
+  value->expiry = ExpiryOf(keys);
   if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.decoded.window.Encode();
   value->payload = EncodeFor(core_->seam.store->data_format(), object.decoded.state);
   // An object whose last collection was deleted no longer needs the storage engine. An object that

@@ -11,6 +11,9 @@
 
 namespace paxosstore {
 
+// Returns the summary of the expiry times of `keys` that a value carries.
+Value::Expiry ExpiryOf(const model::StoredKeys& keys);
+
 class Writer {
  public:
   Writer(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,

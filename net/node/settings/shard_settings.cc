@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include "core/messages/bundle.h"
+
 namespace paxosstore::settings {
 namespace {
 
@@ -31,6 +33,8 @@ void BindRequests(const Io& io, const Host& host, ShardOptions* shard) {
   io.Time("settle_after", least, Seconds(3600), &shard->settle_after);
   // The default is not written: older versions, which the simulator can run, do not know the field.
   if (Io::kReads || !shard->unanimous_writes) io.Flag("unanimous_writes", &shard->unanimous_writes);
+  if (Io::kReads || shard->bundle_items_max != ShardOptions().bundle_items_max)
+    io.Number("bundle_items_max", 0, kBundleItemsMax, &shard->bundle_items_max);
   io.Number("queue_per_object_max", 1, 100 * kMillion, &shard->queue_per_object_max);
   io.Number("queue_total_max", 1, 100 * kMillion, &shard->queue_total_max);
   io.Number("batch_commands_max", 1, kMillion, &shard->batch_commands_max);

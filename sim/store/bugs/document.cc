@@ -60,8 +60,9 @@ std::string DocumentSummary(const BugTable& table) {
     text += absl::StrFormat("| %d | %d |\n", seeds, ScoreOf(table, seeds).found);
   }
   if (searched == 0) return text;
-  return text +
-         absl::StrFormat("| all %d that were searched | %d |\n", searched, ScoreOf(table).found);
+  // Single bugs may have been searched for beyond the seeds of the missed ones.
+  return text + absl::StrFormat("| all that were searched, at least %d | %d |\n", searched,
+                                ScoreOf(table).found);
 }
 
 std::string DescriptionCells(const sim::PlantedBugInfo& info, const BugRow& row) {

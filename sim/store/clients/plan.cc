@@ -15,7 +15,6 @@ namespace {
 constexpr uint32_t kUnknownWritesMax = 12;
 // A pipeline ends where an object would have more than this many open operations.
 constexpr uint32_t kOpenOperationsMax = 5;
-constexpr uint64_t kPipelinedMax = 6;
 
 ScriptedOperation DrawOnObject(const Caller& caller, uint32_t object, uint64_t number,
                                RandomStream& random) {
@@ -63,7 +62,17 @@ NodeId FirstNodeOf(Caller& caller, const ScriptedOperation& operation, uint64_t 
     // Only every other client follows the routes, so that the other nodes get requests too.
     if (route != memory.routes.end() && caller.number() % 2 == 1) return route->second;
   }
-  return caller.draws().FirstNode(number, memory.last_good);
+  const ClientDraws& draws = caller.draws();
+  if (caller.shared().answers_expected) return draws.FirstNode(number, memory.last_good);
+  return draws.FirstNode(number, draws.Preferred(operation.object, memory.last_good));
+}
+
+// Draws the object that follows `last` in a pipeline. If objects have homes, it has the same home.
+uint32_t DrawNextObject(const SharedState& shared, uint32_t last, RandomStream& random) {
+  const uint32_t homes = shared.spec().home_nodes;
+  if (random.Below(homes == 0 ? 2 : 8) == 0) return last;
+  if (homes == 0) return shared.commands.DrawObject(random);
+  return last + homes < shared.spec().objects ? last + homes : last % homes;
 }
 
 }  // namespace
@@ -85,10 +94,9 @@ std::vector<ScriptedOperation> DrawOperations(Caller& caller, uint64_t number) {
     plan[0].commands.insert(plan[0].commands.begin(), reads[random.Below(reads.size())]);
   }
   const uint64_t length =
-      kind == OperationKind::kPipelined ? 2 + random.Below(kPipelinedMax - 1) : 1;
+      kind == OperationKind::kPipelined ? 2 + random.Below(shared.spec().pipeline_max - 1) : 1;
   while (plan.size() < length) {
-    const uint32_t object =
-        random.Below(2) == 0 ? plan.back().object : shared.commands.DrawObject(random);
+    const uint32_t object = DrawNextObject(shared, plan.back().object, random);
     const auto planned = std::ranges::count(plan, object, &ScriptedOperation::object);
     if (shared.loads[object].open + planned >= kOpenOperationsMax) break;
     plan.push_back(DrawOnObject(caller, object, number + plan.size(), random));

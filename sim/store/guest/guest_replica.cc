@@ -32,6 +32,19 @@ bool MakesRareChoice(const std::string& name) {
   return false;
 }
 
+guest::Turn MakeTurn(const ReplicaSeam& seam, const storage::StoreOptions& store) {
+  guest::Turn turn;
+  turn.set_player(seam.self.value() << 8 | seam.shard.value());
+  turn.set_now_ns(seam.clock->Now().ns);
+  turn.set_wall_ms(seam.clock->WallNow().ms);
+  turn.set_free_bytes(seam.disk->FreeBytes());
+  turn.set_bundles(true);
+  turn.set_reads_async(true);
+  turn.set_speaks_upto(kProtocolVersion);
+  turn.set_data_format(store.format_to_write());
+  return turn;
+}
+
 guest::Turn WithStep(guest::Turn turn, guest::Step::Kind kind, guest::Step step = {}) {
   step.set_kind(kind);
   *turn.mutable_step() = std::move(step);
@@ -45,22 +58,10 @@ GuestReplica::GuestReplica(GuestProcess* guest, std::string planted_bug, const R
     : guest_(guest), planted_bug_(std::move(planted_bug)), seam_(seam), events_(events) {}
 
 GuestReplica::~GuestReplica() {
-  guest::Turn turn = MakeTurn();
+  guest::Turn turn = MakeTurn(seam_, store_);
   turn.mutable_end();
   guest::Acts acts;
   if (guest_->abandoned() || !guest_->Write(turn) || !guest_->Read(&acts)) guest_->Abandon();
-}
-
-guest::Turn GuestReplica::MakeTurn() const {
-  guest::Turn turn;
-  turn.set_player(seam_.self.value() << 8 | seam_.shard.value());
-  turn.set_now_ns(seam_.clock->Now().ns);
-  turn.set_wall_ms(seam_.clock->WallNow().ms);
-  turn.set_free_bytes(seam_.disk->FreeBytes());
-  turn.set_bundles(true);
-  turn.set_speaks_upto(kProtocolVersion);
-  turn.set_data_format(store_.format_to_write());
-  return turn;
 }
 
 guest::Done GuestReplica::Play(const guest::Turn& turn) {
@@ -77,7 +78,7 @@ guest::Done GuestReplica::Play(const guest::Turn& turn) {
       return std::move(*last->mutable_done());
     }
     CHECK(last->has_question());
-    guest::Turn reply = MakeTurn();
+    guest::Turn reply = MakeTurn(seam_, store_);
     Answer(last->question(), reply.mutable_answer());
     CHECK_MSG(guest_->Write(reply), guest_->program() + " exited unexpectedly");
   }
@@ -86,7 +87,7 @@ guest::Done GuestReplica::Play(const guest::Turn& turn) {
 void GuestReplica::Start(const ReplicaOptions& options) {
   store_ = options.store;
   if (!guest_->negotiates()) CHECK(store_.raise_format(guest_->reads_upto()).ok());
-  guest::Turn turn = MakeTurn();
+  guest::Turn turn = MakeTurn(seam_, store_);
   guest::Begin* const begin = turn.mutable_begin();
   begin->set_node(seam_.self.value());
   begin->set_shard(seam_.shard.value());
@@ -114,15 +115,16 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   Play(turn);
 }
 
-void GuestReplica::Run(uint64_t work, const absl::Status& status) {
-  guest::Turn turn = MakeTurn();
+void GuestReplica::Run(uint64_t work, const absl::Status& status, std::string data) {
+  guest::Turn turn = MakeTurn(seam_, store_);
   turn.mutable_run()->set_work(work);
+  turn.mutable_run()->set_data(std::move(data));
   if (!status.ok()) ToMessage(status, turn.mutable_run()->mutable_status());
   Play(turn);
 }
 
 void GuestReplica::Submit(Request request, ResultFn done) {
-  guest::Turn turn = MakeTurn();
+  guest::Turn turn = MakeTurn(seam_, store_);
   ToMessage(request, turn.mutable_submit());
   turn.mutable_submit()->set_ticket(++last_request_);
   requests_.emplace(last_request_, std::move(done));
@@ -132,7 +134,7 @@ void GuestReplica::Submit(Request request, ResultFn done) {
 // --- the operator's steps
 
 absl::StatusOr<uint64_t> GuestReplica::Prepare() {
-  const guest::Done done = Play(WithStep(MakeTurn(), guest::Step::PREPARE));
+  const guest::Done done = Play(WithStep(MakeTurn(seam_, store_), guest::Step::PREPARE));
   RETURN_IF_ERROR(FromMessage(done.status()));
   return done.number();
 }
@@ -140,7 +142,8 @@ absl::StatusOr<uint64_t> GuestReplica::Prepare() {
 bool GuestReplica::DrainSlots(const SlotSet& slots) {
   guest::Step step;
   step.set_slots(ToString(slots));
-  return Play(WithStep(MakeTurn(), guest::Step::DRAIN_SLOTS, std::move(step))).number() != 0;
+  return Play(WithStep(MakeTurn(seam_, store_), guest::Step::DRAIN_SLOTS, std::move(step)))
+             .number() != 0;
 }
 
 absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChange& change) {
@@ -153,7 +156,7 @@ absl::Status GuestReplica::ChangeMembers(ConfigurationId seen, const MemberChang
   for (const NodeId node : change.same_zone) step.add_same_zone(node.value());
   const auto kind =
       static_cast<guest::Step::Kind>(guest::Step::ADD + static_cast<int>(change.kind));
-  return FromMessage(Play(WithStep(MakeTurn(), kind, std::move(step))).status());
+  return FromMessage(Play(WithStep(MakeTurn(seam_, store_), kind, std::move(step))).status());
 }
 
 Replica::Standing GuestReplica::standing() const {
@@ -167,6 +170,9 @@ Replica::Standing GuestReplica::standing() const {
 // --- the guest's acts
 
 void GuestReplica::CarryOut(const guest::Act& act) {
+  const auto completion = [this](uint64_t work) {
+    return [this, work](const absl::Status& status) { Run(work, status); };
+  };
   switch (act.what_case()) {
     case guest::Act::kSend: {
       absl::StatusOr<std::shared_ptr<const Message>> message = bytes_.Decode(act.send().frames());
@@ -176,24 +182,20 @@ void GuestReplica::CarryOut(const guest::Act& act) {
     }
     case guest::Act::kListen:
       return seam_.network->SetHandler([this](NodeId from, const Frame& frame) {
-        const auto deliver = [&](const Message& message) {
-          guest::Turn turn = MakeTurn();
-          turn.mutable_deliver()->set_from(from.value());
-          bytes_.EncodeIn(guest_->wire_version(), message,
-                          turn.mutable_deliver()->mutable_frames());
-          Play(turn);
-        };
         const auto& message = static_cast<const Message&>(*frame);
-        // Drop or unbundle what the guest cannot read, as a real link does
-        // (net/transport/outgoing.cc, core/wire/codec.cc).
-        if (!IsReadableBy(message, guest_->reads_upto())) return;
-        if (guest_->wire_version() >= kProtocolOfBundles || !IsBundle(message))
-          return deliver(message);
-        for (const Message& single : Unbundle(message)) deliver(single);
+        // Drop what the guest cannot read, as a real link does (net/transport/outgoing.cc). The
+        // world splits bundles for an older guest, unless they were sent before that guest started.
+        if (!IsReadableBy(message, guest_->reads_upto()) ||
+            guest_->wire_version() < OldestProtocolOf(message))
+          return;
+        guest::Turn turn = MakeTurn(seam_, store_);
+        turn.mutable_deliver()->set_from(from.value());
+        bytes_.EncodeIn(guest_->wire_version(), message, turn.mutable_deliver()->mutable_frames());
+        Play(turn);
       });
     case guest::Act::kListenForBreaks:
       return seam_.network->SetBreakHandler([this](NodeId node) {
-        guest::Turn turn = MakeTurn();
+        guest::Turn turn = MakeTurn(seam_, store_);
         turn.set_broken(node.value());
         Play(turn);
       });
@@ -215,11 +217,15 @@ void GuestReplica::CarryOut(const guest::Act& act) {
       CHECK(files_.at(act.write().file())->WriteAt(act.write().offset(), act.write().data()).ok());
       return;
     case guest::Act::kSync:
-      return files_.at(act.sync().file())
-          ->Sync(std::bind_front(&GuestReplica::Run, this, act.sync().work()));
+      return files_.at(act.sync().file())->Sync(completion(act.sync().work()));
+    case guest::Act::kRead:
+      return files_.at(act.read().file())
+          ->ReadAsync(act.read().offset(), act.read().length(),
+                      [this, work = act.read().work()](const absl::StatusOr<std::string>& bytes) {
+                        Run(work, bytes.status(), bytes.value_or(""));
+                      });
     case guest::Act::kSyncDirectory:
-      return seam_.disk->SyncDirectory(
-          std::bind_front(&GuestReplica::Run, this, act.sync_directory()));
+      return seam_.disk->SyncDirectory(completion(act.sync_directory()));
     case guest::Act::kClose:
       files_.erase(act.close());
       return;
@@ -280,6 +286,9 @@ void GuestReplica::Answer(const Question& question, guest::Answer* answer) {
     }
     case Question::READ:
       return say(file().ReadAt(question.offset(), question.number(), answer->mutable_data()));
+    case Question::TRY_READ:
+      return answer->set_number(
+          file().TryReadAt(question.offset(), question.number(), answer->mutable_data()));
     case Question::SIZE: {
       const absl::StatusOr<uint64_t> size = file().Size();
       answer->set_number(size.value_or(0));
@@ -329,7 +338,7 @@ void GuestReplica::Answer(const Question& question, guest::Answer* answer) {
 guest::Done GuestReplica::LookAt(guest::Look::At at, const std::string& object,
                                  EntryId after) const {
   if (guest_->abandoned() || !guest_->Tells(at)) return {};
-  guest::Turn turn = MakeTurn();
+  guest::Turn turn = MakeTurn(seam_, store_);
   turn.mutable_look()->set_at(at);
   turn.mutable_look()->set_object(object);
   turn.mutable_look()->set_after(after.value());

@@ -30,6 +30,7 @@ class GuestReplica final : public Replica {
   bool holds() const override { return serves_ && is_open_; }
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
+  uint16_t speaks_upto() const override { return guest_->wire_version(); }
   absl::StatusOr<uint64_t> Prepare() override;
   bool DrainSlots(const SlotSet& slots) override;
   absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override;
@@ -43,7 +44,6 @@ class GuestReplica final : public Replica {
   bool CanBeCompared() const override;
 
  private:
-  guest::Turn MakeTurn() const;
   // Sends the request `turn` to the guest, then performs the guest's actions and answers its
   // queries until it reports completion. Returns that final report.
   guest::Done Play(const guest::Turn& turn);
@@ -52,7 +52,8 @@ class GuestReplica final : public Replica {
   void Tell(const guest::Act& act);
   void Answer(const guest::Question& question, guest::Answer* answer);
   // Makes the guest run the callback that it registered under the number `work`.
-  void Run(uint64_t work, const absl::Status& status);
+  // `data` is the result of a read.
+  void Run(uint64_t work, const absl::Status& status, std::string data = {});
 
   GuestProcess* const guest_;
   const std::string planted_bug_;

@@ -24,7 +24,7 @@ class RemoteFile final : public File {
   RemoteFile(SimulatorLink* link, uint64_t number) : link_(link), number_(number) {}
 
   ~RemoteFile() override {
-    for (const uint64_t sync : syncs_) link_->Drop(sync);
+    for (const uint64_t work : completions_) link_->Drop(work);
     link_->Add()->set_close(number_);
   }
 
@@ -51,6 +51,32 @@ class RemoteFile final : public File {
     return FromMessage(answer.status());
   }
 
+  bool TryReadAt(uint64_t offset, uint64_t length, std::string* out) override {
+    if (!link_->reads_async()) return File::TryReadAt(offset, length, out);
+    Question question = MakeQuestion(Question::TRY_READ);
+    question.set_offset(offset);
+    question.set_number(length);
+    guest::Answer answer = link_->Ask(std::move(question));
+    *out = std::move(*answer.mutable_data());
+    return answer.number() == 1;
+  }
+
+  void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
+    const uint64_t work =
+        Keep([this, offset, length, done = std::move(done)](absl::Status status) mutable {
+          std::string bytes = link_->read_data();
+          if (!link_->reads_async()) status = ReadAt(offset, length, &bytes);
+          if (!status.ok()) return std::move(done)(status);
+          std::move(done)(std::move(bytes));
+        });
+    if (!link_->reads_async()) return link_->Add()->set_post(work);
+    guest::Read* const read = link_->Add()->mutable_read();
+    read->set_file(number_);
+    read->set_offset(offset);
+    read->set_length(length);
+    read->set_work(work);
+  }
+
   absl::StatusOr<uint64_t> Size() const override {
     const guest::Answer answer = link_->Ask(MakeQuestion(Question::SIZE));
     RETURN_IF_ERROR(FromMessage(answer.status()));
@@ -64,14 +90,18 @@ class RemoteFile final : public File {
   }
 
   void Sync(Done done) override {
-    std::erase_if(syncs_, [this](uint64_t sync) { return !link_->Keeps(sync); });
-    syncs_.push_back(link_->Keep(std::move(done)));
     guest::FileWork* const sync = link_->Add()->mutable_sync();
     sync->set_file(number_);
-    sync->set_work(syncs_.back());
+    sync->set_work(Keep(std::move(done)));
   }
 
  private:
+  // Registers a completion that is dropped when the file is closed, and returns its number.
+  uint64_t Keep(Done done) {
+    std::erase_if(completions_, [this](uint64_t work) { return !link_->Keeps(work); });
+    return completions_.emplace_back(link_->Keep(std::move(done)));
+  }
+
   Question MakeQuestion(Question::About about) const {
     Question question;
     question.set_about(about);
@@ -81,7 +111,7 @@ class RemoteFile final : public File {
 
   SimulatorLink* const link_;
   const uint64_t number_;
-  std::vector<uint64_t> syncs_;
+  std::vector<uint64_t> completions_;
 };
 
 }  // namespace
@@ -134,7 +164,7 @@ void RemoteDisk::SyncDirectory(Done done) {
 
 void RemoteNetwork::Send(NodeId to, Frame frame) {
   const auto& message = static_cast<const Message&>(*frame);
-  if (link_->wire_version() < kProtocolOfBundles && IsBundle(message)) {
+  if (link_->wire_version() < OldestProtocolOf(message)) {
     for (Message& single : Unbundle(message))
       Send(to, std::make_shared<Message>(std::move(single)));
     return;

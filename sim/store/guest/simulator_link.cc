@@ -14,6 +14,8 @@ void SimulatorLink::Take(const guest::Turn& turn) {
   free_bytes_ = turn.free_bytes();
   wire_version_ = CommonWireVersion(turn.speaks_upto(), turn.bundles());
   data_format_ = turn.data_format();
+  reads_async_ = turn.reads_async();
+  read_data_ = turn.run().data();
   guest::Done done;
   on_turn_(turn, &done);
   *acts_.add_acts()->mutable_done() = std::move(done);

@@ -5,6 +5,7 @@
 #define PAXOSSTORE_SIM_STORE_GUEST_SIMULATOR_LINK_H_
 
 #include <cstdint>
+#include <string>
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/functional/any_invocable.h"
@@ -63,6 +64,10 @@ class SimulatorLink {
   // Returns the data format that the replica has to write, as last reported by the simulator, or 0
   // if the simulator reports none.
   uint32_t data_format() const { return data_format_; }
+  // Returns whether the simulator supports reads that do not block.
+  bool reads_async() const { return reads_async_; }
+  // Returns the bytes of the read that the current turn completes.
+  const std::string& read_data() const { return read_data_; }
 
  private:
   Pipe* const pipe_;
@@ -78,6 +83,8 @@ class SimulatorLink {
   uint64_t free_bytes_ = 0;
   uint16_t wire_version_ = 0;
   uint32_t data_format_ = 0;
+  bool reads_async_ = false;
+  std::string read_data_;
 };
 
 }  // namespace paxosstore::sim

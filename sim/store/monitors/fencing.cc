@@ -14,10 +14,9 @@ namespace {
 
 bool IsAboutObjects(const Message& message) {
   return std::holds_alternative<PaxosMessage>(message.body) ||
-         std::holds_alternative<ReadQuery>(message.body) ||
-         std::holds_alternative<ReadBundle>(message.body) ||
+         std::holds_alternative<ReadQuery>(message.body) || IsBundle(message) ||
          std::holds_alternative<ReadReply>(message.body) ||
-         std::holds_alternative<UnchangedBundle>(message.body) ||
+
          std::holds_alternative<VersionDigest>(message.body);
 }
 

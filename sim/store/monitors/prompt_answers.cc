@@ -7,6 +7,8 @@
 //    query uses. The receiver answers as soon as it has stored that configuration.
 #include <map>
 #include <set>
+#include <string>
+#include <tuple>
 #include <variant>
 #include <vector>
 
@@ -29,9 +31,10 @@ class PromptAnswersMonitor final : public Monitor {
       if (!beat->hears && !beat->first) unheard.insert(hop.Key());
       owes_heartbeat_ &= world_.RepliedTo(hop) == nullptr;
     } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
-      due_.erase({hop.to, reply->round});
+      due_.erase({hop.to, reply->round, reply->object});
     } else if (const auto* bundle = std::get_if<UnchangedBundle>(&message.body)) {
-      for (const ReadQuery& query : bundle->queries) due_.erase({hop.to, query.round});
+      for (const ReadQuery& query : bundle->queries)
+        due_.erase({hop.to, query.round, query.object});
     }
   }
 
@@ -56,14 +59,14 @@ class PromptAnswersMonitor final : public Monitor {
     }
     for (const Early& one : early) {
       if (one.configuration == members.id && members.Holds(node, one.query.object))
-        due_.insert({one.from, one.query.round});
+        due_.insert({one.from, one.query.round, one.query.object});
     }
     world_.AfterEvent([this, node] {
       if (due_.empty()) return;
       world_.judge().Fail(kPromptAnswersName,
                           "n" + ToString(node) +
                               " has stored the new members, but drops a query of n" +
-                              ToString(due_.begin()->first) + " that arrived earlier");
+                              ToString(std::get<NodeId>(*due_.begin())) + " that arrived earlier");
     });
   }
 
@@ -99,8 +102,8 @@ class PromptAnswersMonitor final : public Monitor {
   std::map<NodeId, Node> nodes_;
   // True while the current event still has to answer a heartbeat.
   bool owes_heartbeat_ = false;
-  // The read queries that the current event still has to answer, as (sender, round).
-  std::set<std::pair<NodeId, uint64_t>> due_;
+  // The read queries that the current event still has to answer, as (sender, round, object).
+  std::set<std::tuple<NodeId, uint64_t, std::string>> due_;
 };
 
 }  // namespace

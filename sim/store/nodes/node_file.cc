@@ -50,7 +50,7 @@ std::string ConfigText(const NodeFile& file, WorldOptions world, const NodeOptio
   }
   for (const NodeId member : file.initial_members) config.add_initial_members(member.value());
   config.set_shards(world.shards);
-  if (options.threads > 0) config.set_threads(options.threads);
+  config.set_threads(options.threads);
   WriteServerSettings(options.server, file.self, config.mutable_resp());
   settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},
                       {&world.shard, &world.store, &world.engines});

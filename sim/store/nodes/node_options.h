@@ -10,9 +10,8 @@
 namespace paxosstore::sim {
 
 struct NodeOptions {
-  // The number of event loops of each node; 0 means one for each processor. A node uses at most one
-  // for each shard.
-  uint32_t threads = 0;
+  // The number of event loops of each node. A node uses at most one for each shard.
+  uint32_t threads = 2;
   // If true, configuration files name the machines, and nodes have to look up their addresses.
   bool host_names = false;
   // If false, the nodes start without a key, and accept peers that prove none.

@@ -12,6 +12,7 @@ namespace paxosstore::sim {
 // --- Starts and disks
 
 void Claims::OnOpened(NodeId node, const Generations& generations) {
+  reads_.OnRestart(node);
   NodeClaims& claims = book_.Of(node);
   ++claims.life;
   claims.counts_by = {};  // OnMembers follows if the members have changed.
@@ -152,6 +153,10 @@ void Claims::OnSend(NodeId from, NodeId to, const Message& message) {
   const auto& body = message.body;
   if (const auto* paxos = std::get_if<PaxosMessage>(&body)) {
     OnPaxosMessage(from, to, *paxos, message.configuration);
+  } else if (const auto* read = std::get_if<ReadQuery>(&body)) {
+    reads_.OnQuery(from, read->round);
+  } else if (const auto* reads = std::get_if<ReadBundle>(&body)) {
+    for (const ReadQuery& query : reads->queries) reads_.OnQuery(from, query.round);
   } else if (const auto* reply = std::get_if<ReadReply>(&body)) {
     OnReadReply(from, to, *reply, message.configuration);
   } else if (const auto* bundle = std::get_if<UnchangedBundle>(&body)) {

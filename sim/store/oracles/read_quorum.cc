@@ -6,7 +6,11 @@
 namespace paxosstore::sim {
 
 void ReadQuorum::OnBegun(NodeId node, ObjectClaims& object, uint64_t round) {
-  object.replicas[node].read = ReplicaClaims::Read{round, object.learnt};
+  std::optional<ReplicaClaims::Read>& read = object.replicas[node].read;
+  const bool is_repeated = read.has_value() && read->round == round;
+  read = ReplicaClaims::Read{round, object.learnt};
+  const bool joins_bundle = !unsent_[IndexOf(node)].insert(round).second;
+  if (joins_bundle && !is_repeated) return;
   const ConfigurationId configuration = book_->Of(node).counts_by;
   auto& last = last_read_[IndexOf(node)];
   if (configuration == last.first && round <= last.second) {
@@ -34,6 +38,7 @@ void ReadQuorum::OnAnswer(NodeId from, NodeId reader, ObjectClaims& object, cons
 void ReadQuorum::OnEnded(NodeId node, ObjectClaims& object, EntryId version) {
   const std::optional<ReplicaClaims::Read> read = std::exchange(object.replicas[node].read, {});
   CHECK(read.has_value());
+  unsent_[IndexOf(node)].erase(read->round);
   const ObjectTrack& track = book_->TrackOf(object);
   const auto fail = [&](const std::string& why) {
     book_->Fail(kName, node,

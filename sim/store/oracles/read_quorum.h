@@ -5,12 +5,15 @@
 //   accepted nothing after v.
 //
 // An answer is matched to its read by a number, so a replica must not use that number again, not
-// even after a restart. A replica answers only queries of its own configuration.
+// even after a restart. Only the reads of one bundle share a number: they are of different objects,
+// and all begin before the first query with that number is sent. A replica answers only queries of
+// its own configuration.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_READ_QUORUM_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_READ_QUORUM_H_
 
 #include <array>
 #include <cstdint>
+#include <set>
 #include <utility>
 
 #include "sim/store/oracles/claim_book.h"
@@ -34,10 +37,15 @@ class ReadQuorum {
   // Forgets the read numbers that `node` has used, because it starts with an empty disk as a new
   // replica.
   void OnNewReplica(NodeId node) { last_read_[IndexOf(node)] = {}; }
+  // Reports that `node` sends a query with the number `round`.
+  void OnQuery(NodeId node, uint64_t round) { unsent_[IndexOf(node)].erase(round); }
+  void OnRestart(NodeId node) { unsent_[IndexOf(node)].clear(); }
 
  private:
   ClaimBook* const book_;
   std::array<std::pair<ConfigurationId, uint64_t>, kNodesMax> last_read_{};
+  // For each node, the numbers of its open reads for which it has not sent a query yet.
+  std::array<std::set<uint64_t>, kNodesMax> unsent_;
 };
 
 }  // namespace paxosstore::sim

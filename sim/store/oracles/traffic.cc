@@ -72,7 +72,7 @@ Traffic::Traffic(Judge* judge, const ShardOptions& options)
 
 void Traffic::OnDeliver(const Hop& hop, std::shared_ptr<const Message> message, uint64_t event,
                         uint64_t queued_back) {
-  if (!copies_.empty()) NoteAnswer(hop, *message);
+  NoteAnswer(hop, *message);
   last_ = {event, hop, std::move(message), queued_back};
 }
 
@@ -83,7 +83,7 @@ void Traffic::OnSend(const Hop& hop, const Message& message, uint64_t event) {
 }
 
 void Traffic::NoteAnswer(const Hop& hop, const Message& message) {
-  if (std::holds_alternative<Heartbeat>(message.body)) return;
+  if (copies_.empty() || std::holds_alternative<Heartbeat>(message.body)) return;
   ++heard_[hop.Key()];
   const auto copies_of = [&](const std::string& object) {
     const auto found = copies_.find(std::pair(hop.Back().Key(), object));

@@ -45,6 +45,8 @@ class Traffic {
   // `queued_back` is the number of bytes queued in the opposite direction.
   void OnDeliver(const Hop& hop, std::shared_ptr<const Message> message, uint64_t event,
                  uint64_t queued_back);
+  // Reports the delivery of one of the single messages for which a RowMessage stands.
+  void NoteAnswer(const Hop& hop, const Message& message);
   // Checks a message that is sent over `hop` in the simulator event `event`. It counts as a reply
   // if the same event has delivered a message in the opposite direction.
   void OnSend(const Hop& hop, const Message& message, uint64_t event);
@@ -66,7 +68,6 @@ class Traffic {
     uint64_t queued_back = 0;
   };
 
-  void NoteAnswer(const Hop& hop, const Message& message);
   void CountCopy(const Hop& hop, const Message& message);
   void CheckReply(const Hop& hop, const Message& reply);
   void Fail(const Hop& hop, const std::string& what, const Message& message);

@@ -93,6 +93,14 @@ class ImageDisk::OpenFile : public File {
     file_->Read(offset, length, out);
     return absl::OkStatus();
   }
+  void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
+    std::string bytes;
+    file_->Read(offset, length, &bytes);
+    Complete(executor_, alive_,
+             [bytes = std::move(bytes), done = std::move(done)](const absl::Status&) mutable {
+               std::move(done)(std::move(bytes));
+             });
+  }
   absl::StatusOr<uint64_t> Size() const override { return file_->size(); }
   absl::Status Truncate(uint64_t size) override {
     file_->SetSize(size);

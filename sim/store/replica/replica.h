@@ -17,6 +17,7 @@
 #include "core/replica/context/observer.h"
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
+#include "core/wire/frame.h"
 #include "storage/engines/engine_options.h"
 #include "storage/options.h"
 
@@ -64,6 +65,8 @@ class Replica {
   virtual void Submit(Request request, ResultFn done) = 0;
   // Returns the shard's counters, which are all 0 before the replica serves.
   virtual ShardStats stats() const = 0;
+  // Returns the newest version of the wire protocol that the replica's binary knows.
+  virtual uint16_t speaks_upto() const { return kProtocolVersion; }
 
   // --- The steps of a change of members. REQUIRES: serves(). ---
   // Creates an empty replica so that the node can be added, and returns the random id of its disk.

@@ -8,6 +8,7 @@ namespace {
 struct Focus {
   uint64_t percent;  // the share of the seeds that have this focus
   void (*draw)(RandomStream&, Scenario*);
+  bool keeps_faults = false;
 };
 
 constexpr Focus kFocuses[] = {
@@ -25,6 +26,7 @@ constexpr Focus kFocuses[] = {
     {1, DrawBusyRepairRun},
     {2, DrawLostDiskRun},
     {3, DrawDamageRun},
+    {8, DrawWideBundlesRun, /*keeps_faults=*/true},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.
@@ -72,7 +74,7 @@ void DrawFocus(RandomStream& random, Scenario* scenario) {
   uint64_t drawn = random.Below(100);
   for (const Focus& focus : kFocuses) {
     if (drawn < focus.percent) {
-      RemoveFaults(scenario);
+      if (!focus.keeps_faults) RemoveFaults(scenario);
       return focus.draw(random, scenario);
     }
     drawn -= focus.percent;

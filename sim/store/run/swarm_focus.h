@@ -41,6 +41,10 @@ void DrawBusyRepairRun(RandomStream& random, Scenario* scenario);
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario);
 void DrawDamageRun(RandomStream& random, Scenario* scenario);
 
+// Makes requests for many strings arrive at the same moment. This focus usually keeps the faults
+// that were drawn. Defined in swarm_bundles.cc.
+void DrawWideBundlesRun(RandomStream& random, Scenario* scenario);
+
 // Gives the scenario a cluster of `nodes` nodes with a single shard and with repair enabled, and
 // removes all random faults. `initial_members` (0: all nodes) and `parts` (the number of movable
 // parts of the slots) are as in WorldOptions.

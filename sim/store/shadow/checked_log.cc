@@ -27,12 +27,35 @@ class CheckedLog final : public EntryStore {
   absl::StatusOr<LogState> Load(std::string_view object) const override;
   absl::StatusOr<ValuePtr> LoadEntry(std::string_view object, EntryId entry) const override;
   std::vector<EntryId> HeldEntries(std::string_view object) const override;
+  StoredRow FindRow(std::string_view object, StoreHandle* handle) override;
+  std::optional<std::string_view> TryReadChosen(std::string_view object,
+                                                StoreHandle* handle) override {
+    const std::optional<std::string_view> read = store_->TryReadChosen(object, handle);
+    CheckRead(object, shadow_->Of(object).log().chosen_value, read);
+    return read;
+  }
+  void ReadChosen(std::string_view object, ValueFn done) override {
+    auto check = [this, name = std::string(object),
+                  written = shadow_->Of(object).log().chosen_value,
+                  done = std::move(done)](std::optional<std::string_view> read) mutable {
+      CheckRead(name, written, read);
+      std::move(done)(read);
+    };
+    store_->ReadChosen(object, std::move(check));
+  }
 
   void Write(const EntryRecord& record, Done durable) override {
     shadow_->Write(record);
     store_->Write(record, NoteWhenDurable(std::move(durable)));
-    // The check looks at every object, so it runs less often the more objects there are.
-    if (++unchecked_writes_ > 32 + 4 * shadow_->objects().size()) CheckListing();
+    CountWrite();
+  }
+  RowMemory& WriteVote(std::string_view object, StoreHandle* handle, const RowVote& vote,
+                       const ValueView& value) override {
+    shadow_->Write({EntryRecord::Kind::kAccept, std::string(object), vote.entry,
+                    vote.previous_is_chosen, vote.ballot, vote.ballot, CopyValue(value)});
+    RowMemory& memory = store_->WriteVote(object, handle, vote, value);
+    CountWrite();
+    return memory;
   }
   void WriteState(std::string_view object, const LogState& state, Done durable) override {
     shadow_->Set(object, state);
@@ -85,12 +108,24 @@ class CheckedLog final : public EntryStore {
   std::optional<uint32_t> NextSlotWithTombstone(uint32_t from) const override {
     return store_->NextSlotWithTombstone(from);
   }
+  RowMemory& RowAt(uint64_t number) override { return store_->RowAt(number); }
   Counts counts() const override { return store_->counts(); }
   uint64_t CountKeys(Slots slots) const override { return store_->CountKeys(slots); }
 
  private:
   void CheckRecovered();
   void CheckListing();
+  // The check of the listing looks at every object, so it runs less often the more there are.
+  void CountWrite() {
+    if (++unchecked_writes_ > 32 + 4 * shadow_->objects().size()) CheckListing();
+  }
+  // `written` is null if damage has made the object's state unknown.
+  void CheckRead(std::string_view object, const ValuePtr& written,
+                 std::optional<std::string_view> read) const {
+    if (written == nullptr || !read.has_value()) return;
+    if (HaveSameContent(DecodeValue(*read).value_or(nullptr), written)) return;
+    Fail(object, "the row's value differs from the written value " + ToString(written->id));
+  }
   Done NoteWhenDurable(Done durable);
   // Returns false if damage may have made the log lose some of its earlier entries.
   bool KeepsEarlierEntries() const { return !shadow_->has_lost() && !context_->harmed(); }
@@ -176,6 +211,27 @@ absl::StatusOr<LogState> CheckedLog::Load(std::string_view name) const {
                    ") differs from the written one (" + DescribeLogState(object.log()) + ")");
   }
   return state;
+}
+
+StoredRow CheckedLog::FindRow(std::string_view name, StoreHandle* handle) {
+  const StoredRow row = store_->FindRow(name, handle);
+  const LogShadow::Object& object = shadow_->Of(name);
+  if (!object.known) return row;
+  const LogState& log = object.log();
+  const auto keys = [](const ValuePtr& value) { return value == nullptr ? 0 : value->live_keys; };
+  const auto has_elements = [](const ValuePtr& value) {
+    return value != nullptr && value->elements != Value::Elements::kNone;
+  };
+  if ((row.memory == nullptr) != log.unrecorded || row.chosen != log.chosen ||
+      row.promised != log.pending.promised || row.accepted != log.pending.accepted ||
+      row.chosen_keys != keys(log.chosen_value) || row.accepted_keys != keys(log.pending.value) ||
+      row.has_elements != (has_elements(log.chosen_value) || has_elements(log.pending.value)) ||
+      row.recovering != (log.recovering && !log.unrecorded)) {
+    Fail(name, "the row (version " + ToString(row.chosen) + ", promise " + ToString(row.promised) +
+                   ", vote " + ToString(row.accepted) + ") differs from the written state (" +
+                   DescribeLogState(log) + ")");
+  }
+  return row;
 }
 
 absl::StatusOr<ValuePtr> CheckedLog::LoadEntry(std::string_view name, EntryId entry) const {

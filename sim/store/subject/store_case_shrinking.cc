@@ -70,6 +70,9 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure& fail
   set([](Scenario& s) { s.probe = {}; });
   set([](Scenario& s) { s.failover = false; });
   if (scenario_.world.nodes > 3) set(KeepThreeNodes);
+  if (scenario_.world.old_protocol != 0) set([](Scenario& s) { s.world.old_protocol = 0; });
+  if (scenario_.workload.wave_every > Duration())
+    set([](Scenario& s) { s.workload.wave_every = {}; });
   set([](Scenario& s) { s.world.shard = Scenario().world.shard; });
   set([](Scenario& s) {
     const storage::StoreOptions its_own = std::exchange(s.world.store, Scenario().world.store);

@@ -16,6 +16,7 @@ ReportSubject About(const std::vector<ReadQuery>& m) {
 }
 ReportSubject About(const ReadBundle& m) { return About(m.queries); }
 ReportSubject About(const UnchangedBundle& m) { return About(m.queries); }
+ReportSubject About(const RowMessage&) { return {}; }
 ReportSubject About(const VersionDigest&) { return {}; }
 ReportSubject About(const ListQuery&) { return {}; }
 ReportSubject About(const ListReply&) { return {}; }

@@ -37,8 +37,10 @@ class StoreRecorder final : public Recorder {
 
  private:
   void Describe(const Frame& frame, TracedMessage* traced) override;
+  std::vector<Frame> PartsOf(const Frame& frame) override;
   void OnProcessEnded(NodeId node) override { states_.Forget(node); }
 
+  const World* const world_;
   TraceBook book_;
   StateRecorder states_;
   OperationRecorder operations_;

@@ -35,7 +35,11 @@ std::optional<std::string> FindWrongOrder(const std::deque<ClientCall>& calls,
     const bool is_earlier = other->terms().number < call.terms().number;
     const ClientCall& earlier = is_earlier ? *other : call;
     const ClientCall& later = is_earlier ? call : *other;
-    const bool are_adjacent = earlier.terms().number + 1 == later.terms().number &&
+    // The requests of all clients in a wave arrive at one time, in the order in which they were
+    // sent.
+    const bool may_be_apart =
+        earlier.is_in_wave() && earlier.operation().started_at != later.operation().started_at;
+    const bool are_adjacent = !may_be_apart && earlier.terms().number + 1 == later.terms().number &&
                               earlier.arrives_at() == later.arrives_at();
     auto wrong = FindOvertaking(earlier.operation(), later.operation(), are_adjacent);
     if (wrong.has_value()) return wrong;

@@ -93,7 +93,10 @@ void Client::BeginNext() {
   next.number = operations_ = is_scripted ? next.number : operations_ + 1;
   next.at = now;
   if (open_ > 0) next.node = calls_.back().terms().first_node;
-  if (next.node == NodeId()) next.node = session_.draws().FirstNode(operations_, last_good_);
+  if (next.node == NodeId()) {
+    const ClientDraws draws = session_.draws();
+    next.node = draws.FirstNode(operations_, draws.Preferred(next.object, last_good_));
+  }
   if (session_.context.record != nullptr) session_.context.record->push_back(next);
   if (next.kind == OperationKind::kLua) {
     lua->Begin(next, session_.draws().At(purposes::kCommand, next.number, 0));

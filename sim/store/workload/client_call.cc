@@ -58,6 +58,9 @@ void ClientCall::Send(NodeId node) {
   const std::optional<Duration> travel = DrawTravel(*session_, request);
   const Instant now = session_->world().now();
   arrives_at_ = std::max(now + travel.value_or(Duration()), terms_.arrives_from);
+  const int64_t wave = session_->spec().wave_every.ns;
+  is_in_wave_ = wave > 0;
+  if (is_in_wave_) arrives_at_.ns = (arrives_at_.ns + wave - 1) / wave * wave;
   sent.lost = !travel.has_value();
   if (sent.lost) return;
   session_->AfterAt(HostOf(attempt), arrives_at_ - now,
@@ -166,7 +169,8 @@ void ClientCall::OnAnswer(uint32_t attempt, Result result) {
       maybe_done_ = maybe_done_ || !PLANTED_BUG(kClientTakesUnknownForNo);
       // A forwarder reports an expired request like this if it has also sent it to a replica that
       // did not answer. Every further attempt would expire too.
-      if (Retries() && answer_.reason == kRequestForgotten) return GiveUp();
+      if (Retries() && (answer_.reason == kRequestForgotten || answer_.reason == kTokenAhead))
+        return GiveUp();
       break;
     case Outcome::kRefused:
       if (answer_.for_good && is_newest) return GiveUp();

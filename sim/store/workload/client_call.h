@@ -58,6 +58,8 @@ class ClientCall {
   bool ended() const { return ended_; }
   // Returns when the last attempt reaches its node, unless the attempt is lost.
   Instant arrives_at() const { return arrives_at_; }
+  // Returns whether the request was delayed until the next wave (WorkloadSpec::wave_every).
+  bool is_in_wave() const { return is_in_wave_; }
   // Returns the node that sent the last answer, or 0 if no answer has arrived.
   NodeId answered_by() const { return answered_by_; }
   // Returns the last answer. Except for a WATCH, its replies have been moved to the history.
@@ -98,6 +100,7 @@ class ClientCall {
   uint32_t attempts_limit_ = 1;
   bool maybe_done_ = false;  // True if some attempt may have taken effect.
   bool ended_ = false;
+  bool is_in_wave_ = false;
   TimerId timeout_;
   Instant arrives_at_;
   NodeId answered_by_;

@@ -12,6 +12,10 @@ NodeId ClientDraws::FirstNode(uint64_t operation, NodeId last_good) const {
   return NodeId(static_cast<uint32_t>(1 + random.Below(nodes_)));
 }
 
+NodeId ClientDraws::Preferred(uint32_t object, NodeId last_good) const {
+  return spec_->home_nodes == 0 ? last_good : NodeId(1 + object % spec_->home_nodes % nodes_);
+}
+
 NodeId ClientDraws::OtherNode(uint64_t operation, uint32_t attempts, NodeId last) const {
   RandomStream random = At(purposes::kNode, operation, attempts + 1);
   const NodeId node(static_cast<uint32_t>(1 + random.Below(nodes_)));

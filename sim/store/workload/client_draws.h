@@ -42,6 +42,9 @@ class ClientDraws {
   // Returns the node for the first attempt. `last_good` is the node that answered the client's last
   // successful operation, or 0 if there is none.
   NodeId FirstNode(uint64_t operation, NodeId last_good) const;
+  // Returns the node that a client prefers for `object`: its home (WorkloadSpec::home_nodes) if
+  // objects have one, and otherwise `last_good`.
+  NodeId Preferred(uint32_t object, NodeId last_good) const;
   // Returns the node for the next attempt, after `attempts` attempts. The result differs from
   // `last` unless there is only one node.
   NodeId OtherNode(uint64_t operation, uint32_t attempts, NodeId last) const;

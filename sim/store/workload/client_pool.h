@@ -57,6 +57,8 @@ class ClientPool {
     spec_.loss = {};
     spec_.links = {};
     spec_.abandon = {};
+    spec_.home_nodes = 0;  // A home may be down for good.
+    spec_.wave_every = {};
     for (auto& client : clients_) client->ExpectAnswers();
   }
   const ClientCounters& counters() const { return counters_; }

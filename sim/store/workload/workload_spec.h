@@ -210,6 +210,14 @@ struct WorkloadSpec {
   uint32_t readers = 0;
   // The names of all objects begin with the same prefix of this many bytes.
   uint32_t name_prefix = 0;
+  // If not 0, object i has node 1 + i % home_nodes as its home, and `sticky` is the chance that an
+  // operation goes there. So a node writes the same objects again and again, on the fast path.
+  uint32_t home_nodes = 0;
+  // If not zero, requests reach the shards only at multiples of this time, and so form wide
+  // bundles. RESP clients ignore this, and form wide bundles by their pipelines.
+  Duration wave_every = {};
+  // The most operations in one pipeline of a RESP client.
+  uint32_t pipeline_max = 6;
   InterfaceUse use = {};
   ClientLinkFaults links = {};
   RespUse resp = {};

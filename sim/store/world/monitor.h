@@ -20,8 +20,10 @@ class Monitor {
 
   // Called when a new process of the node starts, without the memory of the previous process.
   virtual void OnStart(NodeId /*node*/) {}
+  // A RowMessage is reported as its single messages, unless there are none.
   virtual void OnSend(const Hop& /*hop*/, const Message& /*message*/) {}
-  // Called just before the receiver of `hop` handles the message.
+  // Called just before the receiver of `hop` handles the message. For a RowMessage, a call for
+  // each of its single messages follows.
   virtual void OnDeliver(const Hop& /*hop*/, const Message& /*message*/) {}
   // Called when the node's replica of the shard begins to use the configuration for quorums.
   virtual void OnMembers(NodeId /*node*/, ShardId /*shard*/, const Configuration& /*members*/) {}

@@ -116,6 +116,8 @@ class ReplicaHost final : public Host, private ClaimReporter {
   void CheckRequests();
   // Notifies the oracle "all requests end" that the shard sends `message`.
   void OnSend(const Message& message);
+  // Returns the newest version of the wire protocol that the shard's binary knows.
+  uint32_t speaks_upto() const;
 
   // Flips `bits` bits in one log write that a later write confirms as durable (attested.h). Returns
   // false if there is no such write.

@@ -34,6 +34,9 @@ struct BodySize {
   }
   uint64_t operator()(const ReadBundle& m) const { return (*this)(m.queries); }
   uint64_t operator()(const UnchangedBundle& m) const { return (*this)(m.queries); }
+  uint64_t operator()(const RowMessage& m) const {
+    return m.bitmaps.size() * kItemBytes + (m.bundle.has_value() ? m.bundle->items->size() : 0);
+  }
   uint64_t operator()(const VersionDigest& m) const {
     uint64_t bytes = m.after.size() + m.upto.size();
     for (const VersionDigest::Item& item : m.items) bytes += kItemBytes + item.object.size();

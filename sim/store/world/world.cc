@@ -55,6 +55,8 @@ World::World(uint64_t seed, WorldOptions options)
       [](const Frame& frame) { return WireSize(static_cast<const Message&>(*frame)); });
   if (options_.record) hash_.StartRecording();
   if (options_.guests == nullptr) WatchTraffic();
+  if (options_.guests != nullptr || options_.old_protocol != 0)
+    network_.set_split(std::bind_front(&World::SplitForOldLink, this));
   if (options_.wire) {
     network_.set_carry([this](const Frame& frame, FrameNumber number, bool corrupt) {
       return CarryByWire(frame, number, corrupt);
@@ -107,6 +109,11 @@ void World::WatchTraffic() {
     delivery_ = {queue_.dispatched(), hop, std::static_pointer_cast<const Message>(frame)};
     traffic_->OnDeliver(hop, delivery_.message, delivery_.event, network_.Underway(to, from));
     for (Monitor* monitor : monitors_) monitor->OnDeliver(hop, *delivery_.message);
+    bundles_.OnDeliver(hop, *delivery_.message, &delivered_items_);
+    for (const Message& single : delivered_items_) {
+      traffic_->NoteAnswer(hop, single);
+      for (Monitor* monitor : monitors_) monitor->OnDeliver(hop, single);
+    }
   });
 }
 
@@ -118,8 +125,21 @@ const Message* World::RepliedTo(const Hop& hop) const {
   return delivery_.hop.Back().Key() == hop.Key() ? delivered() : nullptr;
 }
 
-void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+std::optional<std::vector<Frame>> World::SplitForOldLink(NodeId from, ShardId shard, NodeId to,
+                                                         const Frame& frame) {
   const auto& message = static_cast<const Message&>(*frame);
+  if (!IsBundle(message)) return std::nullopt;
+  const uint32_t version = std::min(host(from, shard).speaks_upto(), host(to, shard).speaks_upto());
+  if (version >= OldestProtocolOf(message)) return std::nullopt;
+  std::vector<Message> singles;
+  bundles_.OnSend({from, shard, to}, message, &singles);
+  // The bitmaps of a guest have lost Bitmap::about in its pipe, so Unbundle would leave them out.
+  const bool is_from_guest = host(from, shard).router() == nullptr;
+  return FramesOf(is_from_guest && !singles.empty() ? std::move(singles) : Unbundle(message));
+}
+
+void World::CheckSent(const Hop& hop, const Message& message) {
+  const auto [from, shard, to] = hop;
   // Trace the message first, so that the trace shows it even if an oracle rejects it.
   if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
   watch_.OnSend(from, to, message);
@@ -127,9 +147,21 @@ void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
   no_gap_.OnSend(from, message, now());
   host(from, shard).OnSend(message);
   if (regions_.has_value()) regions_->OnSend(from, to, shard, ConfigurationOf(shard), message);
-  if (traffic_.has_value()) traffic_->OnSend({from, shard, to}, message, queue_.dispatched());
-  for (Monitor* monitor : monitors_) monitor->OnSend({from, shard, to}, message);
-  if (on_message_) on_message_({from, shard, to}, message);
+  if (traffic_.has_value()) traffic_->OnSend(hop, message, queue_.dispatched());
+  for (Monitor* monitor : monitors_) monitor->OnSend(hop, message);
+  if (on_message_) on_message_(hop, message);
+}
+
+void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+  const auto& message = static_cast<const Message&>(*frame);
+  const Hop hop{from, shard, to};
+  bundles_.OnSend(hop, message, &sent_items_);
+  if (sent_items_.empty()) {
+    CheckSent(hop, message);
+  } else if (tracing()) {
+    Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(message));
+  }
+  for (const Message& single : sent_items_) CheckSent(hop, single);
   Reach(from, milestones::kSends);
   const auto* const notice = std::get_if<MembersNotice>(&message.body);
   ConfigurationId& taken_over = members_[shard.value()].taken_over[IndexOf(from)];

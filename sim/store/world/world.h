@@ -27,6 +27,7 @@
 #include "sim/store/oracles/no_gap.h"
 #include "sim/store/oracles/regions.h"
 #include "sim/store/oracles/right_to_stall.h"
+#include "sim/store/oracles/seen_bundles.h"
 #include "sim/store/oracles/traffic.h"
 #include "sim/store/oracles/watch.h"
 #include "sim/store/world/command_watch.h"
@@ -62,7 +63,8 @@ class World : public Simulation {
 
   // --- Observing ---
   //
-  // A callback that runs for each message that a node sends.
+  // A callback that runs for each message that a node sends. Like all oracles, it gets a RowMessage
+  // as its single messages, unless there are none.
   using MessageHook = absl::AnyInvocable<void(const Hop&, const Message&)>;
   void set_on_message(MessageHook hook) { on_message_ = std::move(hook); }
   // Registers an oracle that observes all messages and requests. It must outlive the events of this
@@ -76,6 +78,8 @@ class World : public Simulation {
   const Message* RepliedTo(const Hop& hop) const;
   // Returns the message that the current event has delivered, or null.
   const Message* delivered() const;
+  // Returns the single messages of the frame that was sent last, if that was a RowMessage.
+  const std::vector<Message>& sent_items() const { return sent_items_; }
 
   // --- State ---
   const WorldOptions& options() const { return options_; }
@@ -134,6 +138,10 @@ class World : public Simulation {
   void OnEventEnded() override;
   void OnNodeChange(NodeId node, NodeChange change) override;
   void OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) override;
+  void CheckSent(const Hop& hop, const Message& message);
+  // Returns the parts of a bundle if one end of the link is too old for it, and otherwise nullopt.
+  std::optional<std::vector<Frame>> SplitForOldLink(NodeId from, ShardId shard, NodeId to,
+                                                    const Frame& frame);
   void OnMembers(NodeId node, ShardId shard, const Configuration& configuration);
   // Encodes the frame and returns what the receiver decodes. If `corrupt` is true, flips one bit
   // and checks that the decoder detects it.
@@ -157,6 +165,8 @@ class World : public Simulation {
   CommandWatch command_watch_{this};
   // The oracle "no needless transfers". It is not set if some replicas run other builds (guests).
   std::optional<Traffic> traffic_;
+  SeenBundles bundles_{&judge_};
+  std::vector<Message> sent_items_, delivered_items_;
   MessageHook on_message_;
   std::vector<Monitor*> monitors_;
   std::vector<Work> after_event_;

@@ -43,6 +43,21 @@ TEST(Codec, VarintsHaveTheKnownBytes) {
   }
 }
 
+TEST(Codec, VarintsOfEveryLengthAreCodedAlikeWhateverFollows) {
+  for (const uint64_t pattern : {UINT64_MAX, uint64_t{1} << 63, uint64_t{0x9e3779b97f4a7c15}}) {
+    for (uint64_t value = pattern; value != 0; value >>= 1) {
+      std::string bytes;
+      Encoder(&bytes, kVarintBytesMax).Varint(value);
+      EXPECT_EQ(bytes, VarintOf(value));
+      for (size_t following = 0; following <= kVarintBytesMax; ++following, bytes += '\xff') {
+        Decoder in(bytes);
+        EXPECT_EQ(in.Varint(), value);
+        EXPECT_EQ(in.rest().size(), following);
+      }
+    }
+  }
+}
+
 TEST(Codec, RefusesVarintsThatNoEncoderWrites) {
   const std::vector<std::string> malformed = {
       "",                                          // nothing

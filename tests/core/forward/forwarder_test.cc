@@ -121,9 +121,9 @@ TEST_F(ForwarderTest, WhoIsStoppedBeforeItWaitsNeverDoes) {
   Request wait{"k", {Parsed({"BLPOP", "k", "0"})}, {}};
   write.connection = wait.connection = 1;
   wait.waiter = 7;
-  forwarder_->Submit(write, [](const Result&) {});
+  forwarder_->Submit(Request(write), [](const Result&) {});
   bool ended = false;
-  forwarder_->Submit(wait, [&ended](const Result&) { ended = true; });
+  forwarder_->Submit(Request(wait), [&ended](const Result&) { ended = true; });
   EXPECT_TRUE(forwarder_->StopWaiting("k", 7, false));
   EXPECT_FALSE(forwarder_->StopWaiting("k", 7, false));
   Run(Nanoseconds(1));

@@ -70,6 +70,31 @@ RC_GTEST_PROP(ObjectStateProperty, DecodingGivesBackWhatWasEncoded, ()) {
   RC_ASSERT(*decoded == state);
 }
 
+RC_GTEST_PROP(ObjectStateProperty, AReusedStateKeepsNothingOfItsPast, (std::string bytes)) {
+  ObjectState reused = AnyState();
+  for (const ObjectState& state : {AnyState(), ObjectState{}, AnyState()}) {
+    reused.margin_ms = reused.script_time_us = 7;
+    Encode(state, &bytes);
+    RC_ASSERT(DecodeObjectState(bytes, &reused));
+    RC_ASSERT(reused == state);
+    RC_ASSERT(reused.margin_ms == 0);
+  }
+}
+
+TEST(ObjectStateTest, ANewKeyOfAReusedStateGetsTheMemoryOfTheOldOne) {
+  ObjectState state;
+  state.keys["old"] = {std::string(100, 'v'), 9, KeyType::kList, 1, 2};
+  ASSERT_TRUE(DecodeObjectState("", &state));
+  const KeyEntry& entry = state.keys.Add("new");
+  EXPECT_EQ(entry, KeyEntry{});
+  EXPECT_GE(entry.value.capacity(), 100u);
+}
+
+TEST(ObjectStateTest, AScriptTimeOfZeroIsNotCanonical) {
+  EXPECT_TRUE(DecodeObjectState(std::string{5, 1, 1, 5, 0}).ok());
+  EXPECT_FALSE(DecodeObjectState(std::string{5, 0, 1, 5, 0}).ok());
+}
+
 RC_GTEST_PROP(ObjectStateProperty, EveryTruncationIsRejected, ()) {
   std::string bytes = Encode(AnyState());
   // The empty string is the empty state's.

@@ -134,6 +134,22 @@ TEST(RequestWindow, RefusesWhatNoEncoderWrites) {
 }
 
 // A window after random requests of a few clients, entries ascending; the twin is a plain map.
+TEST(RequestWindow, AReusedWindowKeepsNothingOfItsPast) {
+  RequestWindow full, small;
+  for (uint64_t i = 1; i <= 3; ++i) full.RememberClient(WithToken(Slot(i, i, i), 10 * i), 2);
+  full.RememberProposal(Proposal(2, 7));
+  small.RememberProposal(Proposal(1, 1));
+  RequestWindow reused;
+  std::string bytes;
+  for (const RequestWindow& window : {full, small, full}) {
+    window.Encode(&bytes);
+    ASSERT_TRUE(reused.Parse(bytes));
+    EXPECT_EQ(reused, window);
+  }
+  ASSERT_TRUE(reused.Parse(""));
+  EXPECT_EQ(reused, RequestWindow());
+}
+
 RC_GTEST_PROP(RequestWindow, AgreesWithAMapAndSurvivesItsEncoding, ()) {
   RequestWindow window;
   std::map<uint64_t, RequestWindow::ClientSlot> twin;

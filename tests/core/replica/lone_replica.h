@@ -135,6 +135,7 @@ class LoneReplica : public LoneMachine,
   void OnActivity(Object&) override {}
   void Advance(Object&) override {}
   void Reschedule(Object&) override {}
+  void WakeWaiters(std::string_view, EntryId) override {}
 
   int told_voting = 0;
   std::vector<std::string> told_recovered;

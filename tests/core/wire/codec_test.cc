@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "absl/strings/escaping.h"
+#include "core/base/status_macros.h"
 #include "core/wire/frame.h"
 #include "core/wire/message_bytes.h"
 #include "core/wire/wire.pb.h"
@@ -210,6 +211,17 @@ TEST(CodecTest, NoMutationOfAPacketCrashesTheDecoder) {
   EXPECT_GT(refused, good.size() / 2);
 }
 
+TEST(CodecTest, NoMutationOfABundleCrashesTheParser) {
+  for (const Bundle& good : {SomeReads(), SomeAccepts()}) {
+    for (size_t bit = 0; bit < good.items->size() * 8; ++bit) {
+      const auto bad = std::make_shared<std::string>(*good.items);
+      (*bad)[bit / 8] ^= static_cast<char>(1 << bit % 8);
+      EXPECT_LE(Unbundle(Message(RowMessage{{}, Bundle{1, good.ballot, bad}})).size(),
+                kBundleItemsMax);
+    }
+  }
+}
+
 RC_GTEST_PROP(CodecTest, NoBytesCrashTheDecoder, (const std::string& bytes)) {
   PacketReader reader;
   DecodedPacket packet;
@@ -285,6 +297,73 @@ TEST(CodecTest, WhoKnowsNoBundlesGetsTheirParts) {
   writer.Take(&frames);
   expected.Take(&expected_frames);
   EXPECT_EQ(frames, expected_frames);
+}
+
+// Returns what a peer that speaks `version` decodes of `message`.
+absl::StatusOr<DecodedPacket> ReceivedIn(uint16_t version, const Message& message) {
+  FrameWriter writer;
+  writer.Speak(version);
+  EXPECT_TRUE(writer.Add(message));
+  DecodedPacket packet;
+  for (const std::string& payload : Payloads(Frames(writer)))
+    RETURN_IF_ERROR(PacketReader().Decode(payload, &packet));
+  return packet;
+}
+
+TEST(CodecTest, AnOlderPeerGetsOneMessageForEachBitAndItem) {
+  Message rows(RowMessage{{{Bitmap::Kind::kVoted, 9, 0b01, SomeAccepts()},
+                           {Bitmap::Kind::kChosen, 9, 0b10, SomeAccepts()},
+                           {Bitmap::Kind::kCurrent, 8, 0, SomeReads()},
+                           {Bitmap::Kind::kCurrent, 8, 0b01, SomeReads()}},
+                          SomeAccepts()});
+  rows.generation = Generation(4);
+  std::string texts;
+  const DecodedPacket packet = ReceivedIn(6, rows).value();
+  for (const auto& single : packet.messages) {
+    EXPECT_EQ(single->generation, rows.generation);
+    texts += ToString(*single) + "\n";
+  }
+  EXPECT_EQ(
+      texts,
+      "paxos k[6] state(m=0.2 n=0.2) view(m=- n=-)\n"
+      "paxos l chosen(2@0.2)\n"
+      "read! k round 8 at 5 pending(m=- n=-)\n"
+      "paxos k[6] state(m=- n=-) view(m=- n=-) accept request(m=0.2 n=0.2 v=2/7/42) chosen(5@3.2)\n"
+      "paxos l[2] state(m=- n=-) view(m=- n=-) accept request(m=0.2 n=0.2 v=2/7/42)\n");
+}
+
+TEST(CodecTest, ReadsStayTogetherUnlessThePeerIsTooOldForThat) {
+  const Message rows(RowMessage{{}, SomeReads()});
+  EXPECT_EQ(ToString(*ReceivedIn(5, rows).value().messages.at(0)), "read? k at 5, l at 0");
+  EXPECT_EQ(ToString(*ReceivedIn(4, rows).value().messages.at(1)), "read? l round 8 at 0");
+}
+
+TEST(CodecTest, ABitmapArrivesWithoutItsBundle) {
+  const Message rows(RowMessage{{{Bitmap::Kind::kVoted, 9, 0b11, SomeAccepts()}}, SomeReads()});
+  const auto received = ReceivedIn(7, rows).value().messages.at(0);
+  EXPECT_EQ(ToString(*received), "voted in bundle 9: 0 1; bundle 8 of reads: k[5] l[0]");
+  EXPECT_EQ(std::get<RowMessage>(received->body).bitmaps.at(0).about.items, nullptr);
+}
+
+TEST(CodecTest, MalformedBundlesAndBitmapsAreRefused) {
+  const auto is_refused = [](Ballot ballot, const std::string& items) {
+    const Bundle bundle{1, ballot, std::make_shared<const std::string>(items)};
+    const auto received = ReceivedIn(7, Message(RowMessage{{}, bundle})).value().messages.at(0);
+    std::vector<BundleItem> parsed;
+    return !ParseItems(std::get<RowMessage>(received->body).bundle.value(), &parsed);
+  };
+  const Bundle accepts = SomeAccepts();
+  EXPECT_TRUE(is_refused(accepts.ballot, ""));
+  EXPECT_TRUE(is_refused(accepts.ballot, *accepts.items + "x"));
+  EXPECT_TRUE(is_refused(accepts.ballot, *SomeReads().items));
+  EXPECT_TRUE(is_refused({1, NodeId(2)}, *accepts.items));
+  std::string items;
+  for (size_t count = 1; count <= kBundleItemsMax + 1; ++count) {
+    AppendReadItem(std::string(750 + count, 'k'), EntryId(), items);
+    EXPECT_EQ(is_refused(Ballot(), items), count > kBundleItemsMax) << count;
+  }
+  for (const Bitmap::Kind kind : {Bitmap::Kind{0}, Bitmap::Kind{4}})
+    EXPECT_FALSE(ReceivedIn(7, Message(RowMessage{{{kind, 1, 1}}, {}})).ok());
 }
 
 TEST(CodecTest, WhoDoesNotNameItsVersionsHasTheOldestProtocolAndNoDataFormat) {

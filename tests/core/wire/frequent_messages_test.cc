@@ -57,8 +57,17 @@ class FrequentSamples {
     if (chosen.ballot.IsNone() || Maybe()) chosen.value = AnyValue();
     return chosen;
   }
+  RowMessage SomeRows() {
+    RowMessage rows;
+    rows.bitmaps.resize(Maybe() ? random_() % 100 : random_() % 6);
+    for (Bitmap& bitmap : rows.bitmaps)
+      bitmap = {static_cast<Bitmap::Kind>(1 + random_() % 3), Number(), Number()};
+    if (Maybe()) rows.bundle = {Number(), State().accepted, std::make_shared<std::string>(Text())};
+    return rows;
+  }
   Message NextBody() {
-    const uint64_t kind = random_() % 4;
+    const uint64_t kind = random_() % 5;
+    if (kind == 4) return Message(SomeRows());
     if (kind == 0) return Message(ReadQuery{Text(), Number(), EntryId(Number()), State().accepted});
     if (kind == 1)
       return Message(
@@ -124,6 +133,9 @@ TEST(FrequentMessages, HaveNoFieldThatTheShortcutDoesNotKnow) {
   EXPECT_EQ(wire::SentState::descriptor()->field_count(), 3);
   EXPECT_EQ(wire::SentChosen::descriptor()->field_count(), 3);
   EXPECT_EQ(wire::EntryClaim::descriptor()->field_count(), 2);
+  EXPECT_EQ(wire::RowMessage::descriptor()->field_count(), 2);
+  EXPECT_EQ(wire::RowMessage::Bitmap::descriptor()->field_count(), 3);
+  EXPECT_EQ(wire::RowMessage::Bundle::descriptor()->field_count(), 3);
   EXPECT_EQ(wire::Ballot::descriptor()->field_count(), 2);
   // The shortcut knows the generation and the configuration, and declines excluded objects.
   EXPECT_EQ(wire::Message::descriptor()->field_count(),

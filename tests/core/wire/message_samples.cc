@@ -76,6 +76,13 @@ bool Same(const std::vector<ReadQuery>& a, const std::vector<ReadQuery>& b) {
 }
 bool Same(const ReadBundle& a, const ReadBundle& b) { return Same(a.queries, b.queries); }
 bool Same(const UnchangedBundle& a, const UnchangedBundle& b) { return Same(a.queries, b.queries); }
+bool Same(const RowMessage& a, const RowMessage& b) {
+  const auto bits = [](const Bitmap& m) { return std::tuple(m.kind, m.number, m.items); };
+  const auto items = [](const Bundle& m) { return std::tuple(m.number, m.ballot, *m.items); };
+  return std::ranges::equal(a.bitmaps, b.bitmaps, {}, bits, bits) &&
+         a.bundle.has_value() == b.bundle.has_value() &&
+         (!a.bundle.has_value() || items(*a.bundle) == items(*b.bundle));
+}
 bool Same(const VersionDigest& a, const VersionDigest& b) {
   auto same_item = [](const auto& x, const auto& y) {
     return x.object == y.object && x.chosen == y.chosen;
@@ -269,7 +276,28 @@ std::vector<Message> AllKinds() {
   of_default.object = "{default}0";
   of_default.chosen = SentChosen{skip->skip_to, Ballot(), skip};
   all.emplace_back(of_default).excluded = {"k", ""};
+  all.emplace_back(RowMessage{{}, SomeReads()}).generation = Generation(6);
+  all.emplace_back(RowMessage{{{Bitmap::Kind::kChosen, 1, 5}}, SomeAccepts()}).configuration =
+      members.id;
+  all.emplace_back(RowMessage{
+      {{Bitmap::Kind::kVoted, UINT64_MAX, UINT64_MAX}, {Bitmap::Kind::kCurrent, 2, 0}}, {}});
   return all;
+}
+
+Bundle SomeReads() {
+  auto items = std::make_shared<std::string>();
+  AppendReadItem("k", EntryId(5), *items);
+  AppendReadItem("l", EntryId(), *items);
+  return {8, Ballot(), items};
+}
+
+Bundle SomeAccepts() {
+  std::string value;
+  EncodeValue(*SomeValue(2, "v"), value);
+  auto items = std::make_shared<std::string>();
+  AppendAcceptItem("k", EntryId(5), {3, NodeId(2)}, value, *items);
+  AppendAcceptItem("l", EntryId(1), Ballot(), value, *items);
+  return {9, FastBallot(NodeId(2)), items};
 }
 
 bool Same(const Message& a, const Message& b) {

@@ -13,6 +13,9 @@ inline constexpr Ballot kLow{0, NodeId(1)}, kHigh{4, NodeId(3)};
 ValuePtr SomeValue(uint32_t proposer, std::string payload);
 // In a fixed order: kept files have them as bytes. Add new kinds at the end.
 std::vector<Message> AllKinds();
+// These return a bundle with items for the objects "k" and "l".
+Bundle SomeReads();
+Bundle SomeAccepts();
 bool Same(const Message& a, const Message& b);
 
 }  // namespace paxosstore

@@ -53,6 +53,7 @@ class OneFile final : public paxosstore::Disk {
       return absl::OkStatus();
     }
     void Sync(paxosstore::Done) override {}
+    void ReadAsync(uint64_t, uint64_t, paxosstore::ReadDone) override {}
 
    private:
     std::string* const bytes_;

@@ -1,4 +1,5 @@
-// Any bytes as a packet between nodes, and as the stream that packets come in.
+// Any bytes as a packet between nodes, as the items of a bundle, and as the stream that packets
+// come in.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -38,5 +39,7 @@ FUZZ_TARGET(net_wire) {
   DecodedPacket packet;
   static_cast<void>(reader.Decode(bytes, &packet));
   AsStream(bytes);
+  for (const Ballot ballot : {Ballot(), FastBallot(NodeId(1))})
+    Unbundle(Message(RowMessage{{}, Bundle{1, ballot, std::make_shared<std::string>(bytes)}}));
   return 0;
 }

@@ -39,6 +39,31 @@ TEST(SimDiskTest, TheDiskOfAnEarlierLifeAnswersErrors) {
   EXPECT_EQ(machine.Read("f"), "x");
 }
 
+TEST(SimDiskTest, AReadThatMustNotWaitSometimesMisses) {
+  Machine machine(1);
+  auto file = machine.MakeDurable("f", "x");
+  Set found;
+  std::string bytes;
+  for (int i = 0; i < 100; ++i) found.insert(file->TryReadAt(0, 1, &bytes) ? bytes : "miss");
+  EXPECT_EQ(found, (Set{"x", "miss"}));
+}
+
+TEST(SimDiskTest, AnAsynchronousReadIsSubjectToStallsFaultsAndCrashes) {
+  Machine machine(1);
+  auto file = machine.MakeDurable("f", "x");
+  const Instant until = machine.queue().now() + Seconds(1);
+  machine.model().StallUntil(until);
+  machine.model().FailNextReads(1);
+  absl::Status status;
+  file->ReadAsync(0, 1, [&](absl::StatusOr<std::string> bytes) { status = bytes.status(); });
+  machine.Settle();
+  EXPECT_TRUE(absl::IsDataLoss(status));
+  EXPECT_EQ(machine.queue().now(), until);
+  file->ReadAsync(0, 1, [](auto) { ADD_FAILURE() << "answered to a dead process"; });
+  machine.Crash();
+  machine.Settle();
+}
+
 TEST(SimDiskTest, AWipedDiskIsEmpty) {
   Machine machine(1);
   machine.MakeDurable("f", "x").reset();

@@ -14,10 +14,10 @@ SEEDS_MAX = 300
 # Each row has the bug, the scenario, and the seed that last found it.
 CASES = [
     ("AnyEmptyDiskJoins", "new_member_loses_its_disk", 43),
-    ("BadSectorEndsSalvage", "bad_sectors", 2),
-    ("ChosenPutsOffRead", "lost_questions", 7),
+    ("BadSectorEndsSalvage", "bad_sectors", 9),
+    ("ChosenPutsOffRead", "lost_questions", 9),
     ("ClientTakesExpiredForNo", "late_first_attempt", 1),
-    ("CommandOverflowsQueue", "whole_nodes", 67),
+    ("CommandOverflowsQueue", "whole_nodes", 11),
     ("CopyEndsWithOnePass", "away_for_long", 2),
     ("DeadlinesAskedOnce", "one_object_cut_off", 1),
     ("DeliveredNotPending", "consumer_groups", 1),
@@ -33,20 +33,20 @@ CASES = [
     ("LargeSentOnce", "large_values", 2),
     ("LatePieceDiscarded", "slow_copies", 1),
     ("LongReadSkipsWatch", "regressions/long_read_skips_watch", 1),
-    ("NameNotSynced", "cleaning_under_crashes", 1),
+    ("NameNotSynced", "cleaning_under_crashes", 2),
     ("NoJointQuorum", "zone_fails_while_slots_move", 1),
     ("OpenedEarly", "failing_syncs", 1),
     ("OwnerNeverYields", "hot_key", 1),
-    ("PatienceGrowsForEver", "regressions/forwarded_request_ends_in_time", 20),
+    ("PatienceGrowsForEver", "regressions/forwarded_request_ends_in_time", 129),
     ("PromiseNotLive", "cleaning_under_crashes", 1),
     ("ReceiptKeepsCount", "consumer_groups", 1),
     ("RecoverBlamesIdleNode", "whole_nodes", 219),
     ("RestoreStopsAtRedirection", "whole_nodes", 570),
-    ("SlotReusedAtOnce", "cleaning_under_crashes", 1),
+    ("SlotReusedAtOnce", "cleaning_under_crashes", 2),
     ("TimeoutNotInLog", "waiting_in_zones", 52),
     ("UnreadOwnerTakenForMissing", "whole_nodes", 12),
     ("ViewsKeptOverChange", "members_come_and_go", 5),
-    ("WaitersForgotten", "one_object_cut_off", 5),
+    ("WaitersForgotten", "one_object_cut_off", 10),
 ]
 
 

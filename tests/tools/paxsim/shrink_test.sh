@@ -9,9 +9,10 @@ ok() { echo "ok: $1"; }
 bad() { echo "FAILED: $1"; failed=1; }
 
 # A bug for each layer: paxos, reads, request ids, log, recovery. With a seed of the stock campaign that finds it.
+# Seed 4 is skipped: it has a single node, whose reads are stale only after a long history.
 for bug in PromiseNotSynced AdoptsNothing ReadWithoutMajority RequestIdsForgottenAtRestart DurableBeforeSync; do
   echo '{}' >"$work/table.json"  # without the kept seeds, some of which run whole nodes
-  read -r _ _ _ seed scenario _ < <("$paxsim" bugs --data "$work/table.json" --bug "$bug" --scenario everything --jobs 1 2>/dev/null | grep '^found')
+  read -r _ _ _ seed scenario _ < <("$paxsim" bugs --data "$work/table.json" --bug "$bug" --scenario everything --first-seed 5 --jobs 1 2>/dev/null | grep '^found')
   file=$work/$bug.failure.textproto
   "$paxsim" shrink "$scenario" --seed "$seed" --bug "$bug" --out "$file" >"$work/out" 2>"$work/err" ||
     { bad "$bug is not shrunk: $(cat "$work/out" "$work/err")"; continue; }

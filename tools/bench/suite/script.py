@@ -53,8 +53,8 @@ def folder_in(parent):
         shutil.rmtree(folder, ignore_errors=True)
 
 
-def program(name, folder):
-    """Returns the path of a program in `folder`. Without a folder, builds the program for release first."""
+def program(name, folder, preset="release"):
+    """Returns the path of a program in `folder`. Without a folder, builds the program with `preset` first."""
     if not folder:
-        subprocess.run([os.path.join(ROOT, "tools", "build"), "release", name], stdout=sys.stderr, check=True)
-    return os.path.join(os.path.abspath(folder or os.path.join(ROOT, "build", "release", "bin")), name)
+        subprocess.run([os.path.join(ROOT, "tools", "build"), preset, name], stdout=sys.stderr, check=True)
+    return os.path.join(os.path.abspath(folder or os.path.join(ROOT, "build", preset, "bin")), name)

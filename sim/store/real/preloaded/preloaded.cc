@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -98,5 +99,14 @@ ssize_t pread(int fd, void* bytes, size_t size, off_t at) {
   return ::syscall(SYS_pread64, fd, bytes, size, at);
 }
 ssize_t pread64(int fd, void* bytes, size_t size, off_t at) { return pread(fd, bytes, size, at); }
+
+// While reads are faulty, a read that must not wait misses the cache, so the node goes on to pread.
+ssize_t preadv2(int fd, const iovec* parts, int count, off_t at, int flags) {
+  if ((flags & RWF_NOWAIT) != 0 && (State().read_errors > 0 || State().misreads > 0)) {
+    errno = EAGAIN;
+    return -1;
+  }
+  return ::syscall(SYS_preadv2, fd, parts, count, at, 0, flags);
+}
 
 }  // extern "C"

@@ -97,7 +97,7 @@ TEST(Expiry, LoadsOnlySomeLargeObjectsAtOnce) {
     value->expiry = {1, static_cast<uint32_t>(replica.clock.WallNow().ms / 1000)};
     replica.store().Write(storage::Chosen(std::to_string(i), 1, value), Done());
   }
-  replica.Sync();
+  replica.Run(Seconds(1));  // The hint writer finishes, so that only the expiry reads the disk.
   replica.HearHealthyOthers();
   const uint64_t reads = replica.process.disk().reads();
   replica.requests.expiry.Start();

@@ -117,7 +117,7 @@ TEST(Reader, WhoAsksAgainForALongReadIsToldToWait) {
       1, {"long", {std::get<model::Command>(model::ParseCommand({"HVALS", "long"}))}, {}}};
   query.request.forward_id = 7;
   bool is_done = false;
-  replica.requests.Submit(query.request, [&](const Result&) { is_done = true; });
+  replica.requests.Submit(Request(query.request), [&](const Result&) { is_done = true; });
   while (replica.network.Take<ForwardReply>().empty()) {
     ASSERT_FALSE(is_done);
     replica.process.queue().RunOne();

@@ -163,6 +163,16 @@ TEST_F(ClaimsTest, TheNumberOfAReadIsNotUsedAgainAfterARestart) {
   ExpectFailure(ReadQuorum::kName, "the number 1");
 }
 
+TEST_F(ClaimsTest, ReadsShareANumberOnlyUntilAQueryWithItIsSent) {
+  claims_.OnReadBegun(n1, "k", 1);
+  claims_.OnReadBegun(n1, "l", 2);
+  claims_.OnReadBegun(n1, "m", 1);
+  ExpectFine();
+  Send(n1, n2, ReadQuery{"k", 1, EntryId()});
+  claims_.OnReadBegun(n1, "n", 1);
+  ExpectFailure(ReadQuorum::kName, "the number 1");
+}
+
 TEST_F(ClaimsTest, UnchangedIsFalseAfterAPromise) {
   Answer(n2, n1, 0, {{1, n2}, {}, nullptr});
   Answer(n2, n1, 1);

@@ -25,7 +25,7 @@ Found Search(PlantedBug bug) {
   Found found;
   ActivatePlantedBug(bug);
   rc::detail::TestParams params;
-  params.seed = 2;  // Few schedules tear the tail of a log, and those of this seed include one.
+  params.seed = 3;  // Few schedules tear the tail of a log, and those of this seed include one.
   params.maxSuccess = 60;
   const auto result = rc::detail::checkTestable(
       [&found] {

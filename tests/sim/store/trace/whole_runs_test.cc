@@ -60,6 +60,11 @@ TEST_P(WholeRun, EachFrameHasTheFateThatTheNetworkCounts) {
   RunOptions options;
   options.recording = &trace;
   const LinkCounters network = RunScenario(Harsh(), GetParam(), options).network;
+  for (size_t i = 1; i < trace.messages.size(); ++i) {
+    if (!trace.messages[i].shares_frame) continue;
+    EXPECT_EQ(trace.messages[i].end, trace.messages[i - 1].end);
+  }
+  EXPECT_GT(std::erase_if(trace.messages, [](const auto& one) { return one.shares_frame; }), 0u);
   std::map<TracedMessage::End, uint64_t> ends;
   uint64_t duplicates = 0;
   for (const TracedMessage& message : trace.messages) {

@@ -297,9 +297,11 @@ TEST(Cluster, TwoClocksThatDifferDecideNothing) {
 }
 
 // Node 3 has missed the last write of one key, and asks for all of them at once.
-TEST(Cluster, ManyReadsShareTheirMessagesAndEachSeesTheLastWrite) {
+void ExpectSharedReads(uint32_t bundle_items_max) {
   constexpr int kKeys = 20, kMissed = 7;
-  Cluster cluster;
+  WorldOptions options = Cluster::Options(3, false);
+  options.shard.bundle_items_max = bundle_items_max;
+  Cluster cluster(options, 1);
   const auto key = [](int i) { return "k" + std::to_string(i); };
   for (int i = 0; i < kKeys; ++i) ASSERT_EQ(cluster.Ask(n1, "INCR " + key(i)), "(integer) 1");
   cluster.RunFor(Milliseconds(100));
@@ -312,16 +314,19 @@ TEST(Cluster, ManyReadsShareTheirMessagesAndEachSeesTheLastWrite) {
   }
   cluster.RunFor(Milliseconds(100));
   size_t bundles = 0, unchanged = 0;
-  cluster.watch().set_tap([&](const Report& report) {
-    const auto* sent = std::get_if<SendReport>(&report);
-    if (sent == nullptr || !IsBundle(sent->message)) return;
-    const auto* reply = std::get_if<UnchangedBundle>(&sent->message.body);
-    reply == nullptr ? ++bundles : unchanged += reply->queries.size();
+  cluster.set_on_message([&](const Hop&, const Message& sent) {
+    if (const std::vector<Message>& items = cluster.sent_items(); !items.empty()) {
+      bundles += &sent == &items.back() && std::holds_alternative<ReadQuery>(sent.body);
+      unchanged += std::holds_alternative<ReadReply>(sent.body);
+    }
+    bundles += std::holds_alternative<ReadBundle>(sent.body);
+    if (const auto* reply = std::get_if<UnchangedBundle>(&sent.body))
+      unchanged += reply->queries.size();
   });
   std::vector<Cluster::Answer> answers;
   for (int i = 0; i < kKeys; ++i) answers.push_back(cluster.Begin(n3, "GET " + key(i)));
   cluster.RunFor(Milliseconds(100));
-  cluster.watch().set_tap(nullptr);
+  cluster.set_on_message(nullptr);
   for (int i = 0; const Cluster::Answer& answer : answers) {
     ASSERT_TRUE(answer->has_value() && (*answer)->outcome == Outcome::kOk) << i;
     EXPECT_EQ((*answer)->replies[0].text, i++ == kMissed ? "2" : "1");
@@ -329,6 +334,11 @@ TEST(Cluster, ManyReadsShareTheirMessagesAndEachSeesTheLastWrite) {
   EXPECT_EQ(bundles, 1u);
   EXPECT_EQ(unchanged, kKeys - 1u);
 }
+
+TEST(Cluster, ManyReadsShareTheirMessagesAndEachSeesTheLastWrite) {
+  ExpectSharedReads(kBundleItemsMax);
+}
+TEST(Cluster, ManyReadsShareTheirMessagesWithoutRowsToo) { ExpectSharedReads(0); }
 
 }  // namespace
 }  // namespace paxosstore::sim

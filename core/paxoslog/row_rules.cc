@@ -1,0 +1,68 @@
+#include "core/paxoslog/row_rules.h"
+
+#include "core/base/planted_bug.h"
+
+namespace paxosstore {
+
+bool IsQuiet(const StoredRow& row) {
+  const bool pending = !MUTATE(kRowIgnoresPromise, row.promised, row.accepted).IsNone();
+  return !row.recovering && !row.has_elements && (!pending || HasLearned(row));
+}
+
+std::optional<RowVote> VoteOfRow(const StoredRow& row, EntryId chosen, Ballot ballot,
+                                 const Group& group) {
+  if (!IsQuiet(row) || VersionOf(row) != chosen) return std::nullopt;
+  if (ballot.IsUnanimous() && ConfigurationOf(ballot) != group.configuration) return std::nullopt;
+  return RowVote{chosen.Next(), /*previous_is_chosen=*/HasLearned(row), ballot};
+}
+
+Ballot BallotOfRow(const StoredRow& row, const ProposalId& previous, const Group& group) {
+  const bool owned =
+      row.memory != nullptr && row.memory->owned && previous.incarnation == group.incarnation;
+  if (MUTATE(kRowOwnedAfterRestart, owned, previous.proposer == group.SelfId()))
+    return FastBallot(group.SelfId());
+  if (group.size != kUnanimousReplicas) return Ballot();
+  return UnanimousBallot(group.SelfId(), group.configuration, group.incarnation);
+}
+
+void NoteVote(RowMemory& memory) {
+  memory.learned = false;
+  if (!PLANTED_BUG(kRowRightNotUsedUp)) memory.owned = false;
+  memory.unsynced = memory.bundled = true;
+}
+
+void NoteChosen(RowMemory& memory, bool own) {
+  memory.learned = true;
+  memory.owned |= own;
+  memory.unsynced = memory.bundled = false;
+}
+
+RowHistory HistoryOf(const StoredRow& row, NodeId self) {
+  if (row.memory == nullptr) return {};
+  const RowMemory& memory = *row.memory;
+  return {.chosen_at = memory.learned ? row.accepted : Ballot(),
+          .needs_mark = memory.learned,
+          .owned = memory.owned,
+          .unsynced = memory.unsynced && !PLANTED_BUG(kRowTakenForDurable),
+          .proposed = memory.bundled && row.accepted.replica == self};
+}
+
+// Each pass judges all items that have the same voters as the first one. Usually these are all.
+uint64_t ItemsWithQuorum(const AnswerBits& answers, uint64_t open, Ballot ballot,
+                         const Group& group) {
+  const bool needs_all = (ballot.IsUnanimous() && !PLANTED_BUG(kUnanimousBundleByMajority)) ||
+                         (!ballot.IsNone() && PLANTED_BUG(kBundleAwaitsAll));
+  uint64_t decided = 0;
+  while (open != 0) {
+    const uint64_t first = open & -open;
+    const ReplicaSet voters =
+        group.Where([&](ReplicaIndex i) { return (answers[i] & first) != 0; });
+    uint64_t alike = open;
+    for (ReplicaIndex i = 0; i < group.size; ++i) alike &= voters[i] ? answers[i] : ~answers[i];
+    if (needs_all ? voters.count() == group.size : group.IsQuorum(voters)) decided |= alike;
+    open &= ~alike;
+  }
+  return decided;
+}
+
+}  // namespace paxosstore

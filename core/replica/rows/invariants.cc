@@ -1,0 +1,42 @@
+// The invariants of the classes in this folder. They hold between any two events of a shard that
+// has not failed. The headers state them in words.
+#include "core/base/check.h"
+#include "core/replica/rows/row_requests.h"
+
+namespace paxosstore {
+
+void RowRequests::CheckInvariants() const {
+  CHECK_EQ(posted_at_.has_value(), !scheduled_.empty());
+  sent_.CheckInvariants();
+  received_.CheckInvariants();
+}
+
+void SentBundles::CheckInvariants() const {
+  CHECK(unsent_.empty());
+  // A new configuration may name later generations before it is durable and takes effect.
+  const bool is_adopting = members_->generations->configuration.id > members_->configuration.id;
+  for (const auto& [number, bundle] : by_number_) {
+    CHECK(bundle.timer != TimerId());
+    CHECK_EQ(bundle.configuration, members_->configuration.id);
+    CHECK_EQ(bundle.open & bundle.promoted, 0u);
+    if (bundle.open == 0) continue;
+    const Group& group = *bundle.group;
+    CHECK_EQ(ItemsWithQuorum(bundle.answers, bundle.open, bundle.message.ballot, group), 0u);
+    for (ReplicaIndex i = 0; i < group.size; ++i) {
+      if (i != group.self && (bundle.answers[i] & bundle.open) != 0 && !is_adopting)
+        CHECK_EQ(bundle.generations[i], members_->generations->Of(group.nodes[i]));
+    }
+    ForEachItem(bundle.open, [sent = &bundle](size_t i) {
+      const ActiveRow& active = *sent->rows[i];
+      CHECK(active.stage == ActiveRow::Stage::kBundled && !active.started.ops.empty());
+      CHECK(active.item.bundle == sent && active.item.index == i);
+    });
+  }
+}
+
+void ReceivedBundles::CheckInvariants() const {
+  CHECK_EQ(by_arrival_.size(), by_key_.size());
+  CHECK(armed_ || by_arrival_.empty());
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,1 @@
+"""Runs real nodes deterministically and counts what they execute, for tools/bench/instructions."""
