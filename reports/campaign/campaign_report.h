@@ -61,7 +61,8 @@ struct StoredRun {
   bool ended = true;      // false after a crash or a hang
   // Whether the file is from the --known directory and fails with the signature that it records.
   bool known = false;
-  bool tolerated = false;  // as in FailureGroup
+  // Whether this failure is known and does not make the campaign red (--fail-on new).
+  bool tolerated = false;
 
   bool failed() const { return !signature.empty(); }
   bool red() const { return failed() && !tolerated; }

@@ -73,7 +73,7 @@ absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const Store
   if (hints.misled()) {
     found.directory.reset();
     StoreOptions again = options;
-    again.hints = !wary;  // the last resort is to do without
+    again.hints = !wary;  // The last attempt reads the log without its hint files.
     return Read(disk, again, whole_from, /*wary=*/true);
   }
   ASSIGN_OR_RETURN(found.log, std::move(log));

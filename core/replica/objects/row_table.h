@@ -87,7 +87,7 @@ class RowTable {
   // Eviction uses the clock algorithm over the store's object numbers.
   uint64_t hand_ = 0;
   uint64_t looks_ = 0;  // How many more rows the next Shrink may examine.
-  EntryRecord mark_;    // It is kept for the memory of its name.
+  EntryRecord mark_;    // All chosen marks reuse this record, to avoid allocations.
 };
 
 }  // namespace paxosstore

@@ -71,7 +71,7 @@ class RowRequests final : public RowPath {
   // When that task was posted, if it is pending. Requests take this as the time of their arrival.
   std::optional<Instant> posted_at_;
   uint64_t last_load_ = 0, finished_loads_ = 0;
-  std::vector<BundleItem> items_;  // It is kept for its memory.
+  std::vector<BundleItem> items_;  // All received bundles are parsed into this buffer.
 };
 
 }  // namespace paxosstore
