@@ -221,7 +221,7 @@ struct Trace {
   // All events, indexed by their numbers. It is empty for a run without an event queue.
   std::vector<EventRecord> events;
   std::vector<EventRecord> timers;     // the timers that are pending at the end, earliest first
-  std::vector<NodeId> actor_machines;  // see Simulation::actor_machines
+  std::vector<NodeId> actor_machines;  // The machine of each actor, by its id; 0 if none.
   // The names of all machines and the zones of the nodes, from id 1 on. Both lists may be empty.
   std::vector<std::string> machines, zones;
 };

@@ -65,7 +65,7 @@ class ScenarioRun {
   const EventBudget budget_;
   Duration fault_time_ = scenario_.fault_time;  // The budget may shorten these two phases.
   Duration calm_time_ = scenario_.calm_time;
-  std::vector<ScriptedOperation> operations_;  // see OperationLog
+  std::vector<ScriptedOperation> operations_;  // The clients record their operations here.
   std::optional<Buggify> buggify_;
   ClientCuts cuts_;
 
