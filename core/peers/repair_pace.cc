@@ -56,8 +56,11 @@ std::optional<size_t> RepairPace::FirstSlowBucket() const {
 
 void RepairPace::Judge(Instant now) {
   if (now - window_.begun < kJudgeEvery) return;
+  // A window ends early only if its remaining requests could not change the result. Otherwise a few
+  // slow requests at the start of each window would drive the slowdown to its limit by chance.
+  const bool is_decided = std::max(window_.requests, window_.slow * 100) >= kCalmFrom;
+  if (!is_decided && now - window_.begun < kJudgeAtLatest) return;
   const bool suffer = window_.slow > 1 && window_.slow * 100 > window_.requests;
-  if (!suffer && window_.requests < kCalmFrom && now - window_.begun < kJudgeAtLatest) return;
   uint32_t next = suffer ? slowdown_ * 2 : slowdown_ * 7 / 8;
   if (window_.requests == 0 && !PLANTED_BUG(kRepairSlowForNobody)) next = 1;
   next = std::clamp(next, 1u, slowdown_max_);

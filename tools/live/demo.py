@@ -16,7 +16,7 @@ import time
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
-from live import config, resp  # noqa: E402
+from live import resp  # noqa: E402
 from live.cluster import Cluster, ClusterError  # noqa: E402
 from live.picture import Picture, pause  # noqa: E402
 from live.ports import free_ports  # noqa: E402
@@ -190,8 +190,7 @@ def main():
         cluster, stage = Cluster(folder), Stage()
         try:
             cluster.create(NODES, free_ports(3 * NODES), sys.argv[1])  # The replacement needs ports too.
-            # The clients create keys faster than a throttled repair compares them (docs/OPERATIONS.md).
-            cluster.configure(config.SMALL_SEGMENTS + "\nconsensus { repair_slowdown_max: 1 }\n")
+            cluster.configure()
             demonstrate(cluster, stage)
         except (Failed, RuntimeError, ClusterError, OSError, resp.RespError, subprocess.TimeoutExpired) as error:
             print(f"\n    {_paint('31', '✗')} {error}", file=sys.stderr)

@@ -412,27 +412,31 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
   // end.
   const bool overdue =
       round_.expected < 0 && !cursor_.empty() && !PLANTED_BUG(kAntiEntropyChasesNewKeys);
-  if ((much || overdue) && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries))
-    HurryOn(/*repairs=*/found > 0 || !much);
+  if ((much || overdue) && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries)) HurryOn(found);
 }
 
 // Starts the next step early. This is done if there is much to repair, if that is not known yet, or
 // if the round is overdue. The next step waits only until the repairs of this step are durable,
 // plus a pause, so repair keeps pace with the links and the disk but never outruns them.
-void AntiEntropy::HurryOn(bool repairs) {
+//
+// The throttle stretches only the share of the step that repaired the `found` objects. So the sum
+// of its pauses depends on the damage, and not on how many keys clients create meanwhile.
+void AntiEntropy::HurryOn(uint32_t found) {
   SOMETIMES(kAntiEntropyHurried);
   step_.hurried = true;
-  core_->seam.store->Barrier(
-      [this, repairs, alive = core_->alive, number = step_.number](const absl::Status& durable) {
-        if (!*alive || core_->failed || !durable.ok()) return;
-        // `took` is how long the peer and the disk were busy with the step.
-        const Duration took = core_->Now() - step_.begun;
-        const Duration rest = repairs ? core_->RestAfterRepair(took, took * 2) : took;
-        DECISION_IF(repairs, kWholeNode, "hurries anti-entropy: the next step follows in {}", rest);
-        core_->seam.executor->After(rest, core_->Guarded([this, number] {
-          if (number == step_.number) NextStep();
-        }));
-      });
+  core_->seam.store->Barrier([this, found, alive = core_->alive,
+                              number = step_.number](const absl::Status& durable) {
+    if (!*alive || core_->failed || !durable.ok()) return;
+    // `took` is how long the peer and the disk were busy with the step.
+    const Duration took = core_->Now() - step_.begun;
+    const auto objects = std::max<int64_t>(ObjectsOfHurriedStep(*core_), found);
+    const Duration repairing = took * int64_t{found} / objects;
+    const Duration rest = found == 0 ? took : took + core_->RestAfterRepair(repairing, repairing);
+    DECISION_IF(found > 0, kWholeNode, "hurries anti-entropy: the next step follows in {}", rest);
+    core_->seam.executor->After(rest, core_->Guarded([this, number] {
+      if (number == step_.number) NextStep();
+    }));
+  });
 }
 
 }  // namespace paxosstore

@@ -93,7 +93,7 @@ class AntiEntropy {
   void RepairPage(const Page& page);
   bool MarkOrNote(const std::string& name);
   uint32_t Settle();
-  void HurryOn(bool repairs);
+  void HurryOn(uint32_t found);
   void Compare(NodeId from, VersionDigest digest, Page ours);
   bool ReadShared(NodeId other, std::string_view upto, size_t objects, Page& page) const;
   void UseMemory(std::vector<VersionDigest::Item>& items) const;

@@ -39,6 +39,17 @@ TEST(RepairPace, TheSlowestPercentMayTakeTwiceAsLong) {
   EXPECT_EQ(slowdown_after(20, kUsual * 2), 16);
 }
 
+TEST(RepairPace, RareStallsOfSeveralRequestsDoNotAddUp) {
+  Clients clients;
+  clients.Ask(Seconds(1));
+  clients.repairs = true;
+  for (int i = 0; i < 100; ++i) {
+    clients.Ask(Milliseconds(2), 1000);
+    clients.Ask(Milliseconds(448));
+    ASSERT_EQ(clients.Slowdown(), 1) << "only 2 of 450 requests are slow";
+  }
+}
+
 TEST(RepairPace, FindsARateThatClientsBear) {
   Clients clients;
   clients.Ask(Seconds(1));
