@@ -5,7 +5,7 @@ target_compile_options(paxosstore_warnings INTERFACE -Wall -Wextra -Wpedantic -W
 # g++ 12 sees overlapping and overlong copies in `std::string + char*` (its bugs 105329, 105651), and takes a moved
 # absl::AnyInvocable for uninitialized, wherever it inlines much: at -O3, and in joined sources.
 target_compile_options(paxosstore_warnings INTERFACE
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-array-bounds;-Wno-stringop-overflow;-Wno-maybe-uninitialized>)
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread;-Wno-maybe-uninitialized>)
 if(PAXOSSTORE_WERROR)
   target_compile_options(paxosstore_warnings INTERFACE -Werror)
 endif()

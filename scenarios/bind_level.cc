@@ -13,6 +13,10 @@ void BindWholeNode(const Io& io, sim::NodeOptions* node) {
   io.Number("threads", 1, 16, &node->threads);
   io.Flag("host_names", &node->host_names);
   io.Flag("secret", &node->has_secret);
+  for (const auto& [field, mode] :
+       {std::pair("tls_clients", &node->server.tls), std::pair("tls_peers", &node->peer_tls)}) {
+    if (Io::kReads || *mode != "off") io.Word(field, {"off", "optional", "required"}, mode);
+  }
   io.Size("socket_buffer", 256, 16 << 20, &node->socket_buffer_bytes);
   sim::ServerSettings* const server = &node->server;
   io.Text("password", &server->password);

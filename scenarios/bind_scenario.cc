@@ -146,6 +146,8 @@ constexpr std::pair<const char*, sim::Ratio sim::RespUse::*> kRespChances[] = {
     {"garbage", &sim::RespUse::garbage},
     {"slow_readers", &sim::RespUse::slow_readers},
     {"bursts", &sim::RespUse::bursts},
+    {"subscriber_counts", &sim::RespUse::subscriber_counts},
+    {"shard_channels", &sim::RespUse::shard_channels},
 };
 
 template <typename Io>

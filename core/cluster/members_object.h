@@ -22,10 +22,13 @@ inline constexpr std::string_view kMembersObjectPrefix = "{members}";
 inline bool IsMembersObject(std::string_view name) {
   return name.starts_with(kMembersObjectPrefix);
 }
+// The internal object in which the cluster stores its declarations (declaration_record.h).
+inline constexpr std::string_view kDeclarationsObject = "{declarations}";
 // Returns whether `name` is the name of an object that the store uses internally, and that no
 // client may see.
 inline bool IsInternalObject(std::string_view name) {
-  return IsMembersObject(name) || IsDefaultObject(name);
+  return name.starts_with('{') &&
+         (IsMembersObject(name) || IsDefaultObject(name) || name == kDeclarationsObject);
 }
 // Returns the name of the internal object that stores the membership of `shard`. It is
 // kMembersObjectPrefix, followed by the smallest number with which the name hashes to this shard.

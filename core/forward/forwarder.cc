@@ -69,7 +69,8 @@ Forwarder::Forwarder(Context context, Duration request_timeout)
                 [this](const std::string& object) {
                   const auto watch = watches_.find(object);
                   return watch == watches_.end() || !watch->second.has_value();
-                }}),
+                },
+                context_.waiting_order}),
       ordering_(context_.clock, request_timeout, std::bind_front(&Forwarder::Begin, this)),
       fetches_(context_.executor, context_.network, request_timeout / 4 / Fetches::kTriesMax,
                [this](uint64_t number, std::optional<Result> result) {

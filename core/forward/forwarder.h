@@ -60,6 +60,7 @@ class Forwarder final : public ShardService {
     std::function<const Shard*()> own = [] { return nullptr; };
     // Returns whether a node has announced that it is shutting down. Such a node is asked last.
     std::function<bool(NodeId)> is_stopping = [](NodeId) { return false; };
+    WaitingOrder* waiting_order = nullptr;  // see Waiting::Context::order
   };
   // Creates a forwarder that retries each request for up to `request_timeout`. The limit does not
   // apply while a blocking command (BLPOP) waits for data, or while a replica reports progress on a

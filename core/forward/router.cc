@@ -21,7 +21,8 @@ Router::Router(Route route, Context context, const ShardOptions& options,
       stop_({route.self, context.clock, context.executor, context.network, hooks.audience,
              options.resend_after, options.request_timeout}),
       lifecycle_(std::move(route), context.executor, context.network, context.disk,
-                 options.heartbeat_every, Following(std::move(hooks))) {
+                 options.heartbeat_every, Following(std::move(hooks))),
+      waiting_order_({&lifecycle_.route(), context.clock, context.network, options.resend_after}) {
   context_.network->SetHandler(
       [this](NodeId from, Frame frame) { Receive(from, std::move(frame)); });
 }
@@ -48,7 +49,7 @@ Forwarder& Router::forwarder() {
   return forwarder_.emplace(
       Forwarder::Context{&lifecycle_.route(), context_.clock, context_.executor, &of_forwarder_,
                          context_.random, [this] { return lifecycle_.member(); },
-                         [this](NodeId node) { return stop_.IsStopping(node); }},
+                         [this](NodeId node) { return stop_.IsStopping(node); }, &waiting_order_},
       request_timeout_);
 }
 
@@ -180,6 +181,8 @@ bool Router::Admits(NodeId from, const ForwardQuery& query) {
 
 void Router::Receive(NodeId from, Frame frame) {
   const auto& body = static_cast<const Message&>(*frame).body;
+  if (const auto* waiters = std::get_if<WaiterNotice>(&body))
+    return waiting_order_.Receive(from, *waiters);
   stop_.Receive(from, static_cast<const Message&>(*frame));
   const auto* notice = std::get_if<MembersNotice>(&body);
   if (notice != nullptr && !lifecycle_.Receive(from, *notice)) return;

@@ -39,6 +39,8 @@ class Router final : public ShardService {
   // Returns the network that the local replica must use (in its ShardContext). It sends directly,
   // but receives only the messages that the router lets through to the replica.
   Network* network_of_replica() { return &of_replica_; }
+  // Returns the order of blocked requests, which the local replica shares with the forwarder.
+  WaitingOrder* waiting_order() { return &waiting_order_; }
 
   void Submit(Request&& request, ResultFn&& done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
@@ -91,6 +93,7 @@ class Router final : public ShardService {
   Branch of_replica_{context_.network}, of_forwarder_{context_.network};
   StopNotices stop_;
   ReplicaLifecycle lifecycle_;
+  WaitingOrder waiting_order_;
   // Sends requests to the replicas on other nodes. It is created on first use.
   std::optional<Forwarder> forwarder_;
   // The ids (Request::waiter) of the blocking requests that wait at the local replica and have not

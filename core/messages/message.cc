@@ -151,6 +151,11 @@ std::string Show(const ForwardReply& m) {
          " as of " + ToString(m.result.version);
 }
 
+std::string Show(const WaiterNotice& m) {
+  return m.object + ": " + std::to_string(m.waiters.size()) + " waiters at node " +
+         ToString(m.node);
+}
+
 std::string Show(const MembersNotice& m) {
   return "members of " + ToString(m.configuration) + (m.taken_over ? ", has taken over" : "");
 }
@@ -237,6 +242,7 @@ bool IsBundle(const Message& message) {
 }
 
 std::vector<Message> Unbundle(const Message& bundle) {
+  if (std::holds_alternative<WaiterNotice>(bundle.body)) return {};
   std::vector<Message> singles;
   if (const auto* rows = std::get_if<RowMessage>(&bundle.body)) {
     singles = SplitRows(*rows);

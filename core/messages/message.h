@@ -335,6 +335,26 @@ struct MembersNotice {
   bool taken_over = false;
 };
 
+// Lists the requests that are blocked at one node until they can pop an element of an object. It
+// replaces the previous list of that node (core/replica/requests/waiting_order.h).
+struct WaiterNotice {
+  // A notice has only a node's oldest waiters, and only the first sources of each.
+  static constexpr size_t kWaitersMax = 128, kSourcesMax = 32;
+  struct Waiter {
+    uint64_t number = 0;  // Request::waiter
+    EntryId since;        // the version of the object when the request arrived
+    // The HashOfName of each key or consumer group that the request waits for (model::SourcesOf).
+    std::vector<uint64_t> sources;
+    friend bool operator==(const Waiter&, const Waiter&) = default;
+  };
+  std::string object;
+  NodeId node;
+  std::vector<Waiter> waiters;
+  // True if `node` holds no replica, and asks for the notices of the other nodes.
+  bool subscribes = false;
+  friend bool operator==(const WaiterNotice&, const WaiterNotice&) = default;
+};
+
 struct Message final : Payload {
   // The sender's generation (its count of data losses). Receivers ignore most messages of a
   // generation other than the one that they know.
@@ -344,7 +364,7 @@ struct Message final : Payload {
   std::variant<PaxosMessage, ReadQuery, ReadReply, VersionDigest, ListQuery, ListReply,
                ElementsQuery, ElementsReply, RejoinQuery, RejoinReply, CompareQuery, CompareReply,
                Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice, ReadBundle,
-               UnchangedBundle, RowMessage>
+               UnchangedBundle, RowMessage, WaiterNotice>
       body;
   // The objects to which this message does not apply. Used only in a message about a slot's default
   // object, whose state stands for all objects of the slot without a stored record; it lists those
@@ -372,6 +392,7 @@ bool IsBundle(const Message& message);
 // Splits a ReadBundle, an UnchangedBundle or a RowMessage into one message for each item and each
 // set bit, for a receiver whose binary does not support it. A bitmap without `about` is left out.
 // Several reads of a RowMessage become one ReadBundle, which the oldest receivers need split again.
+// A WaiterNotice has no older form, so the result is empty.
 std::vector<Message> Unbundle(const Message& bundle);
 
 }  // namespace paxosstore

@@ -6,6 +6,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_split.h"
 #include "core/base/check.h"
+#include "core/model/attached_messages.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/keyspace.h"
@@ -137,7 +138,7 @@ std::optional<Reply> ParseCommandInto(std::span<std::string> argv, Command& comm
   if (asks_help) return HelpOf(*spec, argv.size());
   if (!ArityFits(*spec, argv.size())) return WrongArityError(spec->name);
   command.spec = spec;
-  command.seed = 0;
+  command.seed = command.submission = 0;
   command.args.resize(argv.size() - 1);
   std::ranges::swap_ranges(command.args, argv.subspan(1));
   if (command.KeyCount() > 0) return std::nullopt;
@@ -150,9 +151,10 @@ std::optional<Reply> ParseCommandInto(std::span<std::string> argv, Command& comm
 
 std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
   CHECK(!argv.empty());
-  static const CommandSpec* const kInternal[] = {LookAt("").spec,      ListKeys("", "", 0).spec,
-                                                 ClearObject("").spec, FieldsFrom("", "").spec,
-                                                 LevelsOf({}).spec,    DumpObject("", 0, 0).spec};
+  static const CommandSpec* const kInternal[] = {LookAt("").spec,          ListKeys("", "", 0).spec,
+                                                 ClearObject("").spec,     CountKeysOf("").spec,
+                                                 FieldsFrom("", "").spec,  LevelsOf({}).spec,
+                                                 DumpObject("", 0, 0).spec};
   for (const CommandSpec* own : kInternal) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);
@@ -161,10 +163,12 @@ std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
   return ParseCommand(std::move(argv));
 }
 
-Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements) {
-  Keyspace keys(state, elements);
+Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements,
+                    std::string_view object) {
+  Keyspace keys(state, elements, object);
   Reply reply = keys.Run(command);
-  return {std::move(reply), keys.changed(), keys.grown()};
+  if (command.submission != 0) AttachMessages({command.submission, {}}, reply);
+  return keys.Finish(std::move(reply));
 }
 
 std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_view key) {

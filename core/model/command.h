@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/elements/element_overlay.h"
+#include "core/model/key_counts.h"
 #include "core/model/object_state.h"
 #include "core/model/reply.h"
 
@@ -26,6 +27,9 @@ struct Command {
   std::vector<std::string> args;      // the arguments, without the command's name
   // The seed of a script's random numbers. The node that runs the script draws it (seed.h).
   uint64_t seed = 0;
+  // If this is not 0, the reply comes in an envelope with this number, and a script may publish
+  // messages (attached_messages.h). A client's retries of one request get different numbers.
+  uint64_t submission = 0;
 
   // Returns the keys of the command, in the given order and with repetitions; at least one. All
   // must belong to one object when the command is submitted. The results are views into args.
@@ -66,6 +70,7 @@ struct Evaluation {
   // disappears for clients only when the removal is in the log.
   bool changed = false;
   uint64_t grown = 0;  // approximate number of bytes that the command added to the state
+  KeyCounts key_counts = {};
 };
 
 // Runs `command` on `state` as of `state.stamp_ms`. The caller has set this to the present time, or
@@ -78,7 +83,10 @@ struct Evaluation {
 //
 // `elements` holds the elements of the collections in `state`, and changes with it. If
 // elements.status() is an error afterwards, discard the reply, `state` and `elements`.
-Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements);
+//
+// `object` is the name of the object. It may be left out unless that is a declared object.
+Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& elements,
+                    std::string_view object = {});
 
 // Returns an internal read command that lists up to `most` keys of the object in name order,
 // starting at `from`. Its reply is: name, type, name, type ... A final name without a type means
@@ -102,6 +110,14 @@ bool IsLookAt(const Command& command);
 // Returns an internal command that removes all keys of the object (for FLUSHALL). The object's time
 // and its last collection id are kept.
 Command ClearObject(std::string object);
+// Returns an internal read command whose reply is the number of keys of the object (for DBSIZE).
+Command CountKeysOf(std::string object);
+// Returns whether `command` is an internal command that lists, counts, dumps or removes all keys.
+bool IsAboutWholeObject(const Command& command);
+
+// Every request needs a key. A script without keys gets this one if it is to run on a database that
+// is one object. The script does not see it in KEYS.
+inline constexpr std::string_view kPlaceholderKey = "\xff(a script without keys)";
 
 // Returns the encoded KeyEntry of `key`, or an empty string if the key is missing or has expired.
 // Comparing two results shows whether a string key has changed. For a collection the elements are

@@ -42,6 +42,16 @@ bool FitsOne(std::string_view pattern, size_t& at, char c) {
 
 }  // namespace
 
+std::string LiteralPrefixOf(std::string_view pattern) {
+  std::string prefix;
+  for (size_t i = 0; i < pattern.size(); ++i) {
+    if (pattern[i] == '*' || pattern[i] == '?' || pattern[i] == '[') break;
+    if (pattern[i] == '\\' && i + 1 < pattern.size()) ++i;
+    prefix += pattern[i];
+  }
+  return prefix;
+}
+
 bool MatchesGlob(std::string_view text, std::string_view pattern) {
   size_t i = 0, at = 0;
   // The backtracking point. Only the most recent star ever needs to match more characters.

@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,12 @@ class KeyTable {
   // added or erased.
   const KeyEntry* Find(std::string_view key) {
     return in_elements_ ? FindInElements(key, /*for_change=*/false) : state_.keys.Find(key);
+  }
+  // Returns whether the key exists, or nullopt if finding that out would need a read of elements.
+  std::optional<bool> KnownToExist(std::string_view key) {
+    if (!in_elements_) return state_.keys.Find(key) != nullptr;
+    const auto seen = seen_.find(key);
+    return seen == seen_.end() ? std::nullopt : std::optional(seen->second.exists);
   }
   // Like Find, but the caller may modify the entry.
   KeyEntry* FindForChange(std::string_view key) {

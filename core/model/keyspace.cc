@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
+#include "core/model/change_counts.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
 #include "core/model/limits.h"
@@ -21,21 +22,54 @@ namespace {
 // large would be rejected and retried forever.
 constexpr size_t kExpiredBytesAtOnce = 1 << 20;
 
+// Counts the keys of a read-only command that has just run as hits or misses. The commands inside a
+// script count instead of the script. Internal commands, whose names are in parentheses, do not
+// count.
+void CountLookups(const Command& command, const Reply& reply, KeyTable& table, KeyCounts& counts) {
+  // The reply of GET shows whether its key exists, which saves a second lookup.
+  if (command.spec->name == "get") {
+    ++(reply.kind == Reply::Kind::kNull ? counts.misses : counts.hits);
+    return;
+  }
+  if (command.spec->group == CommandGroup::kScripting || command.spec->name.front() == '(') return;
+  for (size_t i = 0, count = command.KeyCount(); i < count; ++i) {
+    if (const std::optional<bool> exists = table.KnownToExist(command.Key(i)))
+      ++(*exists ? counts.hits : counts.misses);
+  }
+}
+
+uint64_t StringBytesOf(const Command& command, KeyTable& table) {
+  uint64_t bytes = 0;
+  for (size_t i = 0, count = command.KeyCount(); i < count; ++i) {
+    if (const KeyEntry* const entry = table.Find(command.Key(i))) bytes += entry->value.size();
+  }
+  return bytes;
+}
+
+void DropElements(const KeyEntry& entry, std::string_view object, ElementOverlay& elements) {
+  if (IsDeclaredObject(object)) ForgetChangeCount(entry, elements);
+  // A sorted set without members may still have elements of its rank index.
+  if (entry.elements == 0 && entry.type != KeyType::kSortedSet) return;
+  elements.DeleteRange(CollectionBegin(entry.collection), CollectionEnd(entry.collection));
+}
+
 }  // namespace
 
-Keyspace::Keyspace(ObjectState& state, ElementOverlay& elements)
+Keyspace::Keyspace(ObjectState& state, ElementOverlay& elements, std::string_view object)
     : state_(state),
       elements_(elements),
+      object_(object),
       table_(state, elements),
       elements_grown_before_(elements.grown()) {
   elements.set_grown_max(elements.grown() + kMadeBytesMax);
 }
 
 Reply Keyspace::Run(const Command& command) {
-  if (!command.MayGrow()) return command.spec->evaluate(command, *this);
-  const uint64_t before = StringBytesOf(command);
+  const bool may_grow = command.MayGrow();
+  const uint64_t before = may_grow ? StringBytesOf(command, table_) : 0;
   Reply reply = command.spec->evaluate(command, *this);
-  strings_grown_ += std::max(StringBytesOf(command), before) - before;
+  if (may_grow) strings_grown_ += std::max(StringBytesOf(command, table_), before) - before;
+  if ((command.spec->flags & kFlagReadOnly) != 0) CountLookups(command, reply, table_, counts_);
   return reply;
 }
 
@@ -53,6 +87,7 @@ void Keyspace::UndoUnless(absl::FunctionRef<bool()> work) {
   elements_.RollBack();
   state_ = std::move(before);
   strings_grown_ = 0;
+  counts_.expired = 0;
   changed_ = false;
 }
 
@@ -63,37 +98,25 @@ std::optional<int64_t> Keyspace::NextScriptTimeUs() {
   return state_.script_time_us;
 }
 
-uint64_t Keyspace::StringBytesOf(const Command& command) {
-  uint64_t bytes = 0;
-  for (size_t i = 0, count = command.KeyCount(); i < count; ++i) {
-    if (const KeyEntry* const entry = table_.Find(command.Key(i))) bytes += entry->value.size();
-  }
-  return bytes;
-}
-
 const KeyEntry* Keyspace::Live(std::string_view key) {
   const KeyEntry* const entry = table_.Find(key);
   if (entry == nullptr || !HasExpired(*entry, state_)) return entry;
-  DECISION(ObjectOfKey(key), "finds that key {} expired at {} ms; the time is {} ms", key,
+  DECISION(ObjectOf(key), "finds that key {} expired at {} ms; the time is {} ms", key,
            entry->expires_at_ms, state_.expired_upto_ms());
   if (PLANTED_BUG(kExpiredKeyTold)) return entry;
-  DropElements(*entry);
+  DropElements(*entry, object_, elements_);
   table_.Erase(key);
   changed_ = true;
-  DECISION(ObjectOfKey(key), "removes the expired key {}", key);
+  ++counts_.expired;
+  DECISION(ObjectOf(key), "removes the expired key {}", key);
   return nullptr;
-}
-
-void Keyspace::DropElements(const KeyEntry& entry) {
-  // A sorted set without members may still have elements of its rank index.
-  if (entry.elements == 0 && entry.type != KeyType::kSortedSet) return;
-  elements_.DeleteRange(CollectionBegin(entry.collection), CollectionEnd(entry.collection));
 }
 
 KeyEntry* Keyspace::FindForChange(std::string_view key) {
   KeyEntry* const entry = table_.FindForChange(key);
   if (entry == nullptr) return nullptr;
   changed_ = true;
+  if (entry->type != KeyType::kString && IsDeclaredObject(object_)) CountChange(*entry, elements_);
   return HasExpired(*entry, state_) && Live(key) == nullptr ? nullptr : entry;
 }
 
@@ -101,7 +124,7 @@ KeyEntry& Keyspace::Fresh(std::string_view key) {
   KeyEntry* const entry = FindForChange(key);
   changed_ = true;
   if (entry == nullptr) return table_.Add(key);
-  DropElements(*entry);
+  DropElements(*entry, object_, elements_);
   *entry = KeyEntry{};
   return *entry;
 }
@@ -115,6 +138,7 @@ KeyEntry& Keyspace::Create(std::string_view key, KeyType type) {
   KeyEntry& entry = Fresh(key);
   entry.type = type;
   entry.collection = ++state_.last_collection;
+  if (IsDeclaredObject(object_)) CountChange(entry, elements_);
   return entry;
 }
 
@@ -122,7 +146,7 @@ bool Keyspace::Erase(std::string_view key) {
   // An expired key counts as absent. Removing it is recorded as a change, but Erase returns false.
   const KeyEntry* const entry = Live(key);
   if (entry == nullptr) return false;
-  DropElements(*entry);
+  DropElements(*entry, object_, elements_);
   table_.Erase(key);
   changed_ = true;
   return true;
@@ -133,6 +157,7 @@ void Keyspace::Rename(const std::string& from, const std::string& to) {
   changed_ = true;
   if (from == to) return;
   KeyEntry entry = *Live(from);
+  if (IsDeclaredObject(object_)) CountChange(entry, elements_);
   table_.Erase(from);
   Fresh(to) = std::move(entry);
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "core/base/object_of_key.h"
 #include "core/elements/element_overlay.h"
 #include "core/model/command.h"
 #include "core/model/key_table.h"
@@ -27,9 +28,17 @@ class Keyspace {
  public:
   // Opens the keys of the object that consists of `state` and `elements`; both must outlive this.
   // While the keyspace exists, `elements` fails (ElementOverlay::GiveUp) if it grows by more than
-  // kMadeBytesMax.
-  Keyspace(ObjectState& state, ElementOverlay& elements);
+  // kMadeBytesMax. `object` is as for Evaluate.
+  Keyspace(ObjectState& state, ElementOverlay& elements, std::string_view object = {});
   ~Keyspace() { elements_.set_grown_max(UINT64_MAX); }
+
+  // Returns the name of this object, given any `key` of it.
+  std::string_view ObjectOf(std::string_view key) const {
+    return IsDeclaredObject(object_) ? object_ : ObjectOfKey(key);
+  }
+  // Returns the number of keys, with expired ones that are not removed yet. REQUIRES: nothing has
+  // been changed through this keyspace.
+  uint64_t size() const { return CountKeys(state_).count; }
 
   // Evaluates a command on these keys.
   Reply Run(const Command& command);
@@ -52,7 +61,8 @@ class Keyspace {
   // unknown. It is later than all earlier results for this object. The call counts as a change, so
   // that this also holds if the next script runs at another replica.
   std::optional<int64_t> NextScriptTimeUs();
-  bool changed() const { return changed_; }
+  // Returns `reply` together with what the commands so far have changed and counted.
+  Evaluation Finish(Reply&& reply) const { return {std::move(reply), changed_, grown(), counts_}; }
 
   // Returns the key's entry for reading, or null if there is no such key. The result is valid until
   // the next call.
@@ -95,16 +105,16 @@ class Keyspace {
 
  private:
   const KeyEntry* Live(std::string_view key);
-  void DropElements(const KeyEntry& entry);
   KeyEntry& Fresh(std::string_view key);
-  uint64_t StringBytesOf(const Command& command);
 
   ObjectState& state_;
   ElementOverlay& elements_;
+  const std::string_view object_;
   KeyTable table_;
   bool changed_ = false;
   const uint64_t elements_grown_before_;
   uint64_t strings_grown_ = 0;
+  KeyCounts counts_;
 };
 
 // Returns whether `at_ms` (Unix milliseconds) is at or before the current time of `keys`.

@@ -32,6 +32,8 @@ class StoredObjects {
     // The newest value, accepted or chosen, has no keys, or there is no value. For a default object
     // this means that a promise is pending.
     bool tombstone = false;
+    // The object's parts of Counts::live_keys and Counts::expiring_keys.
+    uint32_t newest_keys = 0, newest_expiring_keys = 0;
   };
   virtual void Visit(std::string_view after, size_t limit,
                      absl::FunctionRef<void(const Summary&)> visit) const = 0;

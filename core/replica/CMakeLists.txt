@@ -14,7 +14,7 @@ paxosstore_library(core_replica PLANTED
     elements/object_elements.cc
     requests/deadlines.cc requests/evaluator.cc requests/expiry.cc requests/fairness.cc requests/held_answers.cc
     requests/long_reads.cc requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc
-    requests/waiting.cc requests/writer.cc
+    requests/waiting.cc requests/waiting_order.cc requests/writer.cc
     repair/anti_entropy.cc repair/collector.cc repair/damaged_files.cc repair/inventory.cc repair/recovery.cc
     repair/rejoining.cc repair/scrubber.cc repair/tombstone_summary.cc
     membership/moved_slot_cleaner.cc membership/reconfiguration.cc membership/state_transfer.cc

@@ -286,6 +286,10 @@ uint64_t Shard::live_keys() const { return impl_->objects.writer.CountKeys(Slots
 uint64_t Shard::expiring_keys() const { return impl_->core.seam.store->counts().expiring_keys; }
 
 ShardStats Shard::stats() const { return impl_->stats(); }
+const ShardMetrics& Shard::metrics() const { return impl_->core.metrics; }
+std::optional<Duration> Shard::RoundTripTo(NodeId node) const {
+  return impl_->members.health.detector.RoundTrip(node, /*overdue=*/Instant{INT64_MIN});
+}
 uint64_t Shard::backlog_bytes() const { return impl_->core.backlog.bytes(); }
 
 void Shard::CheckInvariants() { impl_->CheckInvariants(); }

@@ -18,6 +18,7 @@
 #include "core/messages/shard_service.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/context/shard_context.h"
+#include "core/replica/context/shard_metrics.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 
@@ -89,6 +90,9 @@ class Shard final : public ShardService {
   // Returns the number of keys that have a time to live.
   uint64_t expiring_keys() const;
   ShardStats stats() const;
+  const ShardMetrics& metrics() const;
+  // Returns the last measured round-trip time to `node`, or nullopt if there is no measurement.
+  std::optional<Duration> RoundTripTo(NodeId node) const;
   // Returns the bytes of data that this replica holds in memory because they are not on disk yet.
   // Unlike stats(), this never makes the store check its disk for free space, so the simulator's
   // checks can call it without changing the run.

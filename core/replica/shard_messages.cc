@@ -59,6 +59,7 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     void operator()(const RejoinQuery& m) const { shard->rejoining_.Receive(from, m); }
     void operator()(const RejoinReply& m) const { shard->rejoining_.Receive(from, m); }
     void operator()(const ForwardReply&) const {}  // only a Forwarder handles these
+    void operator()(const WaiterNotice&) const {}  // only a Router handles these
     // These messages were handled above.
     void operator()(const MembersNotice&) const {}
     void operator()(const ForwardQuery&) const {}

@@ -4,7 +4,8 @@
 // The rules of durability are those of Disk: the contents of a file survive a crash only after its
 // Sync, and a new, renamed or removed name only after SyncDirectory of the directory that holds the
 // name. This also applies to the name of a new directory. Errors name the path and the system's
-// reason, and have the code NotFound or AlreadyExists where that is the cause.
+// reason, and have the code NotFound or AlreadyExists where that is the cause. Only their owner has
+// access to new files and directories, including those of a Disk.
 #ifndef PAXOSSTORE_CORE_RUNTIME_FILE_SYSTEM_H_
 #define PAXOSSTORE_CORE_RUNTIME_FILE_SYSTEM_H_
 
@@ -59,6 +60,8 @@ class FileSystem {
   [[nodiscard]] virtual absl::StatusOr<std::vector<std::string>> List(const std::string& path) = 0;
   // Creates one directory, whose parent must exist.
   [[nodiscard]] virtual absl::Status MakeDirectory(const std::string& path) = 0;
+  // Removes all permissions of the group and of other users from a file or directory.
+  [[nodiscard]] virtual absl::Status MakePrivate(const std::string& path) = 0;
   // Renames a file atomically, and replaces `to` if it exists.
   [[nodiscard]] virtual absl::Status Rename(const std::string& from, const std::string& to) = 0;
   // Removes a file or an empty directory.

@@ -29,6 +29,9 @@
 
 namespace paxosstore {
 
+class Executor;
+class Streams;
+
 struct Endpoint {
   std::string address;  // a numeric IPv4 or IPv6 address, such as "10.0.0.2"; never a name
   uint16_t port = 0;
@@ -72,7 +75,8 @@ class Stream {
   // Asks that TryWrite accept nothing while about `bytes` bytes have not left the machine yet.
   virtual void LimitUnsent(size_t bytes) = 0;
 
-  // Returns the number of bytes that have arrived and that no Read has taken yet.
+  // Returns the number of bytes that have arrived and that no Read has taken yet. This count and
+  // the next include the overhead of a layer such as TLS.
   virtual size_t unread_bytes() const = 0;
   // Returns the number of written bytes that the peer's machine has not acknowledged. The end of
   // the stream counts as one byte.
@@ -81,6 +85,10 @@ class Stream {
   virtual bool broken() const = 0;
   virtual const Endpoint& local() const = 0;
   virtual const Endpoint& remote() const = 0;
+
+  // Streams::Adopt calls this first. A stream that is a layer over another stream moves itself to
+  // the loop of the arguments, and returns true.
+  virtual bool MoveLayerTo(Streams&, Executor&) { return false; }
 };
 
 using StreamDone = absl::AnyInvocable<void(absl::StatusOr<std::unique_ptr<Stream>>) &&>;

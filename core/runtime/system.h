@@ -18,6 +18,7 @@
 #include "core/runtime/event_loop.h"
 #include "core/runtime/file_system.h"
 #include "core/runtime/random.h"
+#include "core/runtime/tls.h"
 
 namespace paxosstore {
 
@@ -27,8 +28,8 @@ class Thread {
   virtual ~Thread() = default;
 };
 
-// The signals that ask a process to stop: SIGTERM and SIGINT.
-enum class Signal : uint8_t { kTerminate, kInterrupt };
+// The signals that ask a process to stop: SIGTERM and SIGINT. SIGHUP asks it to reload files.
+enum class Signal : uint8_t { kTerminate, kInterrupt, kHangup };
 
 // The standard streams of a process.
 class Console {
@@ -77,14 +78,21 @@ class System {
   virtual std::unique_ptr<Random> NewRandom() = 0;
   // Fills `bytes` with random bytes that are fit for keys and challenges.
   virtual void FillSecurely(std::span<char> bytes) = 0;
+  // Parses and checks `files`. An error begins with the name of the file that is at fault.
+  [[nodiscard]] virtual absl::StatusOr<std::unique_ptr<TlsContext>> NewTlsContext(
+      const TlsFiles& /*files*/) {
+    return absl::UnimplementedError("this system has no TLS");
+  }
+  // Returns the context with which the clients of net/client connect, or null for plaintext.
+  virtual const TlsContext* client_tls() const { return nullptr; }
 
   virtual std::unique_ptr<EventLoop> NewLoop() = 0;
   // Runs `work` on a new thread.
   [[nodiscard]] virtual std::unique_ptr<Thread> StartThread(Work work) = 0;
   // Blocks the calling thread. REQUIRES: the caller is not running in an event loop.
   virtual void Sleep(Duration length) = 0;
-  // Calls `handler` on `loop` for each stop signal, until the result is destroyed. Without a
-  // handler, such a signal ends the process. REQUIRES: `loop` is from NewLoop, and is not running.
+  // Calls `handler` on `loop` for each signal, until the result is destroyed. Without a
+  // handler, a stop signal ends the process. REQUIRES: `loop` is from NewLoop, and is not running.
   [[nodiscard]] virtual std::unique_ptr<Pending> WatchSignals(
       EventLoop& loop, absl::AnyInvocable<void(Signal)> handler) = 0;
 

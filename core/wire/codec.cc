@@ -44,12 +44,38 @@ uint16_t SpokenUpto(const wire::Hello& hello) {
       std::clamp<uint32_t>(hello.speaks_upto(), kOldestProtocolVersion, UINT16_MAX));
 }
 
+CountUpdate CountUpdateOf(const wire::CountUpdate& in) {
+  CountUpdate update{in.id(), in.first(), in.complete()};
+  for (const wire::CountUpdate::Count& each : in.counts()) {
+    if (each.kind() >= kSubscriptionKinds) continue;
+    update.counts.push_back(
+        {static_cast<SubscriptionKind>(each.kind()), each.name(), each.count()});
+  }
+  return update;
+}
+
+void WriteCountUpdate(const CountUpdate& update, wire::CountUpdate& out) {
+  out.set_id(update.id);
+  out.set_first(update.first);
+  out.set_complete(update.complete);
+  for (const SubscriberCount& each : update.counts) {
+    wire::CountUpdate::Count& added = *out.add_counts();
+    added.set_kind(static_cast<uint32_t>(each.kind));
+    added.set_name(each.name);
+    added.set_count(each.count);
+  }
+}
+
 std::optional<RelayMessage> RelayMessageOf(const wire::Packet& packet) {
+  if (packet.has_count_update()) return CountUpdateOf(packet.count_update());
+  if (packet.has_count_ack()) return CountAck{packet.count_ack()};
   if (packet.has_relay_ack())
     return RelayAck{packet.relay_ack().stream(), packet.relay_ack().upto()};
   if (!packet.has_relay_segment()) return std::nullopt;
   const wire::RelaySegment& in = packet.relay_segment();
-  return RelaySegment{in.stream(), in.offset(), in.end(), in.dropped_upto(), in.bytes()};
+  return RelaySegment{in.stream(), in.offset(),
+                      in.end(),    in.dropped_upto(),
+                      in.bytes(),  {in.shard_ends().begin(), in.shard_ends().end()}};
 }
 
 // Appends `message` as one element of Packet.messages: what protobuf would write for it.
@@ -112,6 +138,7 @@ bool IsReadableBy(const Message& message, uint32_t reads_upto) {
 
 uint16_t OldestProtocolOf(const Message& message) {
   if (std::holds_alternative<RowMessage>(message.body)) return kProtocolOfRows;
+  if (std::holds_alternative<WaiterNotice>(message.body)) return kProtocolOfWaiters;
   return IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion;
 }
 
@@ -174,6 +201,7 @@ void FrameWriter::AddHello(const Hello& hello) {
   out.set_resp_port(hello.place.resp_port);
   out.set_challenge(hello.challenge);
   for (const std::string& proof : hello.proofs) out.add_proofs(proof);
+  out.set_declarations(hello.declarations);
   out.set_bootstrap(hello.bootstrap.number);
   out.set_bootstrap_is_settled(hello.bootstrap.is_settled);
   AddAlone(packet);
@@ -199,6 +227,11 @@ void FrameWriter::AddRelay(const RelayMessage& message) {
     out.set_end(segment->end);
     out.set_dropped_upto(segment->dropped_upto);
     out.set_bytes(segment->bytes);
+    for (const uint64_t end : segment->shard_ends) out.add_shard_ends(end);
+  } else if (const auto* update = std::get_if<CountUpdate>(&message)) {
+    WriteCountUpdate(*update, *packet.mutable_count_update());
+  } else if (const auto* ack = std::get_if<CountAck>(&message)) {
+    packet.set_count_ack(ack->id);
   } else {
     packet.mutable_relay_ack()->set_stream(std::get<RelayAck>(message).stream);
     packet.mutable_relay_ack()->set_upto(std::get<RelayAck>(message).upto);
@@ -299,6 +332,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
                           in.challenge(),
                           {in.proofs().begin(), in.proofs().end()},
                           {in.bootstrap(), in.bootstrap_is_settled()}};
+    packet->hello->declarations = in.declarations();
   }
   for (const wire::Sighting& in : scratch_->sightings())
     packet->sightings.push_back({NodeId(in.node()), in.host(), in.peer_port()});

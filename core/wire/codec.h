@@ -84,6 +84,8 @@ struct Hello {
   std::string challenge = {};
   std::vector<std::string> proofs = {};
   BootstrapId bootstrap = {};
+  // Whether the cluster declares objects (net/transport/declaration_use.h).
+  uint32_t declarations = 0;
   friend bool operator==(const Hello&, const Hello&) = default;
 };
 

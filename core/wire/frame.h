@@ -24,12 +24,14 @@ namespace paxosstore {
 inline constexpr uint32_t kFrameMagic = 0x31585350;
 // The newest and the oldest protocol version that this build supports. The handshake finds the
 // newest one that both ends know, and each frame names the version in which it is written.
-inline constexpr uint16_t kProtocolVersion = 7;
+inline constexpr uint16_t kProtocolVersion = 8;
 inline constexpr uint16_t kOldestProtocolVersion = 4;
 // The first protocol version that can bundle many read queries or replies into one message.
 inline constexpr uint16_t kProtocolOfBundles = 5;
 // The first protocol version that has RowMessage (core/messages/bundle.h).
 inline constexpr uint16_t kProtocolOfRows = 7;
+// The first protocol version that has WaiterNotice.
+inline constexpr uint16_t kProtocolOfWaiters = 8;
 // Returns the supported protocol versions as text, such as "4" or "4 to 6".
 std::string SpokenVersions();
 inline constexpr size_t kFrameHeaderBytes = 20;

@@ -209,6 +209,7 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
     auto command = model::ParseForwarded({words.argv().begin(), words.argv().end()});
     if (!std::holds_alternative<model::Command>(command)) return Malformed("no valid command");
     request.commands.push_back(std::get<model::Command>(std::move(command)));
+    request.commands.back().submission = words.submission();
   }
   if (request.commands.empty() && !in.has_fetch()) return Malformed("request without commands");
   for (const wire::ForwardQuery::SeenKey& seen : in.unchanged()) {
@@ -234,6 +235,19 @@ absl::Status Read(const wire::ForwardReply& in, ForwardReply& out) {
   return absl::OkStatus();
 }
 
+absl::Status Read(const wire::WaiterNotice& in, WaiterNotice& out) {
+  out = {in.object(), NodeId(in.node()), {}, in.subscribes()};
+  for (const wire::WaiterNotice::Waiter& waiter : in.waiters()) {
+    if (out.waiters.size() == WaiterNotice::kWaitersMax ||
+        static_cast<size_t>(waiter.sources_size()) > WaiterNotice::kSourcesMax)
+      return absl::InvalidArgumentError("too many waiters or sources");
+    out.waiters.push_back({waiter.number(),
+                           EntryId(waiter.since()),
+                           {waiter.sources().begin(), waiter.sources().end()}});
+  }
+  return absl::OkStatus();
+}
+
 absl::Status Read(const wire::MembersNotice& in, MembersNotice& out) {
   ASSIGN_OR_RETURN(out.configuration, DecodeConfiguration(in.configuration()));
   out.taken_over = in.taken_over();
@@ -252,7 +266,8 @@ int BodiesOf(const wire::Message& in) {
          int{in.has_rejoin_reply()} + int{in.has_compare_query()} + int{in.has_compare_reply()} +
          int{in.has_heartbeat()} + int{in.has_version_digest_reply()} +
          int{in.has_forward_query()} + int{in.has_forward_reply()} + int{in.has_members_notice()} +
-         int{in.has_read_bundle()} + int{in.has_unchanged_bundle()} + int{in.has_rows()};
+         int{in.has_read_bundle()} + int{in.has_unchanged_bundle()} + int{in.has_rows()} +
+         int{in.has_waiter_notice()};
 }
 
 absl::Status ReadBody(const wire::Message& in, Message& out) {
@@ -274,6 +289,7 @@ absl::Status ReadBody(const wire::Message& in, Message& out) {
   if (in.has_forward_query()) return ReadAs<ForwardQuery>(in.forward_query(), out);
   if (in.has_forward_reply()) return ReadAs<ForwardReply>(in.forward_reply(), out);
   if (in.has_members_notice()) return ReadAs<MembersNotice>(in.members_notice(), out);
+  if (in.has_waiter_notice()) return ReadAs<WaiterNotice>(in.waiter_notice(), out);
   if (in.has_heartbeat()) return ReadAs<Heartbeat>(in.heartbeat(), out);
   return ReadAs<VersionDigestReply>(in.version_digest_reply(), out);
 }

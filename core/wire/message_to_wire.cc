@@ -200,6 +200,7 @@ struct BodyToWire {
       wire::ForwardQuery::Command& added = *to.add_commands();
       added.add_argv(command.spec->name.data(), command.spec->name.size());
       for (const std::string& arg : command.args) added.add_argv(arg);
+      added.set_submission(command.submission);
     }
     to.set_client(request.id.client.value());
     to.set_sequence(request.id.sequence);
@@ -243,6 +244,18 @@ struct BodyToWire {
     piece.set_total(in.piece->total);
     piece.set_offset(in.piece->offset);
     piece.set_bytes(in.piece->bytes);
+  }
+  void operator()(const WaiterNotice& in) const {
+    wire::WaiterNotice& to = *out.mutable_waiter_notice();
+    to.set_object(in.object);
+    to.set_node(in.node.value());
+    to.set_subscribes(in.subscribes);
+    for (const WaiterNotice::Waiter& waiter : in.waiters) {
+      wire::WaiterNotice::Waiter& added = *to.add_waiters();
+      added.set_number(waiter.number);
+      added.set_since(waiter.since.value());
+      added.mutable_sources()->Assign(waiter.sources.begin(), waiter.sources.end());
+    }
   }
   void operator()(const MembersNotice& in) const {
     out.mutable_members_notice()->set_configuration(Encode(in.configuration));

@@ -9,11 +9,18 @@
 #include <cstdint>
 #include <string>
 #include <variant>
+#include <vector>
 
 namespace paxosstore {
 
 // The first protocol version that has the pub/sub messages RelaySegment and RelayAck.
 inline constexpr uint16_t kProtocolOfRelay = 6;
+// The first protocol version that has CountUpdate, CountAck and RelaySegment::shard_ends.
+inline constexpr uint16_t kProtocolOfCounts = 8;
+
+// What SUBSCRIBE, PSUBSCRIBE and SSUBSCRIBE subscribe to. The numbers are sent between nodes.
+enum class SubscriptionKind : uint8_t { kChannel = 0, kPattern = 1, kShardChannel = 2 };
+inline constexpr size_t kSubscriptionKinds = 3;
 
 // A part of the byte stream of pub/sub messages published at the sender. The first segment on a
 // connection, and the first one after the sender has skipped bytes, begin at the start of a
@@ -26,6 +33,9 @@ struct RelaySegment {
   // acknowledged.
   uint64_t dropped_upto = 0;
   std::string bytes;
+  // For each record of SPUBLISH whose last byte is in `bytes`, the stream offset after that byte,
+  // in ascending order. The records carry no such mark, because older nodes read the same stream.
+  std::vector<uint64_t> shard_ends = {};
   friend bool operator==(const RelaySegment&, const RelaySegment&) = default;
 };
 
@@ -37,7 +47,35 @@ struct RelayAck {
   friend bool operator==(const RelayAck&, const RelayAck&) = default;
 };
 
-using RelayMessage = std::variant<RelaySegment, RelayAck>;
+// The number of the sender's clients that subscribe to one channel or pattern.
+struct SubscriberCount {
+  SubscriptionKind kind = SubscriptionKind::kChannel;
+  std::string name;
+  uint32_t count = 0;
+  friend bool operator==(const SubscriberCount&, const SubscriberCount&) = default;
+};
+
+// Updates the receiver's copy of the sender's subscriber counts (net/server/count_sync.h).
+struct CountUpdate {
+  uint64_t id = 0;  // The receiver acknowledges the update with this id, which is never 0.
+  // If true, the update begins a new copy. Otherwise it continues the previous update.
+  bool first = false;
+  // If true, the copy now has all counts as they were when the update was sent.
+  bool complete = false;
+  std::vector<SubscriberCount> counts = {};
+  friend bool operator==(const CountUpdate&, const CountUpdate&) = default;
+};
+
+// Acknowledges the CountUpdate `id`.
+struct CountAck {
+  // This id acknowledges nothing. It says that the sender has no copy and asks for a new one.
+  static constexpr uint64_t kNoCopy = 0;
+
+  uint64_t id = kNoCopy;
+  friend bool operator==(const CountAck&, const CountAck&) = default;
+};
+
+using RelayMessage = std::variant<RelaySegment, RelayAck, CountUpdate, CountAck>;
 
 }  // namespace paxosstore
 

@@ -1,18 +1,11 @@
 #include "net/admin/join_token.h"
 
-#include <string_view>
-
 #include "absl/strings/ascii.h"
 #include "absl/strings/escaping.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 
 namespace paxosstore::admin {
-namespace {
-
-constexpr std::string_view kTokenBegins = "paxosstore-join-1.";
-
-}  // namespace
 
 std::string ToLine(const JoinToken& token) {
   std::string bytes;

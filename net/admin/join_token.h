@@ -3,10 +3,14 @@
 #define PAXOSSTORE_NET_ADMIN_JOIN_TOKEN_H_
 
 #include <string>
+#include <string_view>
 
 #include "absl/status/statusor.h"
 
 namespace paxosstore::admin {
+
+// The text with which every join token begins.
+inline constexpr std::string_view kTokenBegins = "paxosstore-join-1.";
 
 struct JoinToken {
   std::string config;  // the text of a configuration file

@@ -188,6 +188,14 @@ absl::StatusOr<NewClusterReport> MakeNewCluster(System& system,
       return shards[placement.ShardOfObject(object.name).value()].Write(object);
     }));
   }
+  ASSIGN_OR_RETURN(const std::optional<NewestObject> declarations, NewestDeclarations(copies));
+  if (declarations.has_value() && declarations->unreadable) {
+    report.unreadable.push_back(declarations->name);
+  } else if (declarations.has_value()) {
+    RETURN_IF_ERROR(
+        shards[placement.ShardOfObject(declarations->name).value()].Write(*declarations));
+    RETURN_IF_ERROR(ReplaceFile(system.files(), first + "/" + kDeclaresFile, ""));
+  }
   for (NewShard& shard : shards) RETURN_IF_ERROR(shard.Finish(generations));
   shards.clear();
   RETURN_IF_ERROR(CopyToOthers(system, identity, to));

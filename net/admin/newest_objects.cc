@@ -335,6 +335,21 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(System& system,
   return shards;
 }
 
+absl::StatusOr<std::optional<NewestObject>> NewestDeclarations(
+    const std::vector<CopiesOfShard>& shards) {
+  const std::string name(kDeclarationsObject);
+  const auto has_record = [&name](const auto& copy) {
+    return copy->entries().SummaryOf(name).has_value();
+  };
+  for (const CopiesOfShard& copies : shards) {
+    if (std::ranges::none_of(copies, has_record)) continue;
+    Finder finder(copies, name, /*is_lost=*/false, /*members=*/nullptr);
+    ASSIGN_OR_RETURN(const bool written, finder.Find());
+    if (written) return std::optional(std::move(finder.found()));
+  }
+  return std::optional<NewestObject>();
+}
+
 absl::Status ForEachNewest(const CopiesOfShard& copies,
                            absl::FunctionRef<absl::Status(NewestObject)> visit,
                            const Configuration* members) {

@@ -7,6 +7,7 @@
 #define PAXOSSTORE_NET_ADMIN_NEWEST_OBJECTS_H_
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,11 @@ struct NewestObject {
 absl::Status ForEachNewest(const CopiesOfShard& copies,
                            absl::FunctionRef<absl::Status(NewestObject)> visit,
                            const Configuration* members = nullptr);
+
+// Returns the internal object with the cluster's declarations, which ForEachNewest leaves out, or
+// nullopt if it was never written.
+absl::StatusOr<std::optional<NewestObject>> NewestDeclarations(
+    const std::vector<CopiesOfShard>& shards);
 
 // Returns the newest configuration that any copy knows, or `last` if none knows a newer one.
 Configuration LastMembers(const CopiesOfShard& copies, Configuration last);

@@ -12,18 +12,28 @@ std::optional<std::string> NodePassword(const System& system) {
   return system.Environment("REDISCLI_AUTH");
 }
 
+std::string NodeUser(const System& system) {
+  return system.Environment("PAXOSCTL_USER").value_or("default");
+}
+
 absl::StatusOr<std::string> AskNode(System& system, const std::string& host, uint16_t port,
                                     const std::vector<std::string>& words) {
   net::RespClient client(system, host, port, Seconds(2));
   // A wrong password shows in the reply to the actual command.
   const std::optional<std::string> password = NodePassword(system);
-  if (password.has_value()) client.Call({"AUTH", *password});
+  if (password.has_value()) {
+    const model::Reply login = client.Call({"AUTH", NodeUser(system), *password});
+    // A node that is in protected mode or requires TLS closes the connection after this reply.
+    if (login.text.starts_with("DENIED") || login.text.starts_with("ERR this node requires TLS"))
+      return absl::UnavailableError(login.text);
+  }
   const model::Reply reply = client.Call(words);
   if (reply.kind == model::Reply::Kind::kInteger) return std::to_string(reply.integer);
   if (reply.text.starts_with("NOAUTH")) {
-    return absl::UnavailableError(!password.has_value()
-                                      ? "the node requires a password: set REDISCLI_AUTH"
-                                      : "the password in REDISCLI_AUTH is wrong");
+    return absl::UnavailableError(
+        !password.has_value()
+            ? "the node requires a password: set REDISCLI_AUTH"
+            : "the password in REDISCLI_AUTH is wrong, or PAXOSCTL_USER does not name its user");
   }
   if (reply.kind != model::Reply::Kind::kBulk) return absl::UnavailableError(reply.text);
   return reply.text;

@@ -16,6 +16,8 @@ namespace paxosstore::admin {
 // Returns the password for the nodes. It is in the variable REDISCLI_AUTH, which redis-cli uses
 // too.
 std::optional<std::string> NodePassword(const System& system);
+// Returns the user to whom that password belongs: the variable PAXOSCTL_USER, or else "default".
+std::string NodeUser(const System& system);
 
 // Sends a command to a node and returns its reply: a string, or an integer in decimal. Unavailable,
 // with the reason, after an error or if there is no reply within two seconds.

@@ -108,6 +108,7 @@ std::unique_ptr<Pending> AsioStreams::LookUp(const std::string& host, LookUpDone
 }
 
 std::unique_ptr<Stream> AsioStreams::Adopt(std::unique_ptr<Stream> stream) {
+  if (stream->MoveLayerTo(*this, *executor_)) return stream;
   static_cast<AsioStream&>(*stream).MoveTo(*context_);
   return stream;
 }

@@ -1,7 +1,7 @@
 paxosstore_library(net_client PLANTED
   SOURCES resp_client.cc tcp_stream.cc
   PLANTED_SOURCES store_client.cc
-  LINK core_model core_runtime core_streams net_resp paxosstore::hiredis absl::status absl::statusor absl::strings)
+  LINK core_files core_model core_runtime core_streams net_resp net_tls_stream paxosstore::hiredis absl::status absl::statusor absl::strings)
 paxosstore_protobuf(net_etcd_proto etcd.proto)
 paxosstore_library(net_etcd
   SOURCES etcd_session.cc

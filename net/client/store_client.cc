@@ -84,6 +84,10 @@ StoreClient::StoreClient(System& system, StoreClientOptions options)
 
 StoreClient::~StoreClient() = default;
 
+void StoreClient::Select(uint32_t database) {
+  if (std::exchange(database_, database) != database) wire_ = nullptr;
+}
+
 absl::StatusOr<Reply> StoreClient::Do(const Words& command) { return Begin({command}); }
 
 absl::StatusOr<Reply> StoreClient::DoAll(const std::vector<Words>& commands) {
@@ -116,8 +120,15 @@ absl::Status StoreClient::Prepare() {
     if (!options_.password.empty()) {
       ASSIGN_OR_RETURN(const Reply reply,
                        Exchange(*wire_, {Words{"AUTH", options_.user, options_.password}}));
-      if (reply.text.starts_with("OVERLOADED")) return absl::UnavailableError(reply.text);
+      if (reply.text.starts_with("OVERLOADED") || reply.text.starts_with("LOADING"))
+        return absl::UnavailableError(reply.text);
       if (reply.kind == Reply::Kind::kError) return absl::UnauthenticatedError(reply.text);
+    }
+    if (database_ != 0) {
+      ASSIGN_OR_RETURN(const Reply reply,
+                       Exchange(*wire_, {Words{"SELECT", std::to_string(database_)}}));
+      if (reply.text.starts_with("OVERLOADED")) return absl::UnavailableError(reply.text);
+      if (reply.kind == Reply::Kind::kError) return absl::NotFoundError(reply.text);
     }
   }
   if (fetched_at_.has_value() && Now() - *fetched_at_ < kFetchTokenAfter) return absl::OkStatus();
@@ -148,7 +159,7 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
     if (const absl::Status ready = offered == 0 ? Prepare() : absl::OkStatus(); !ready.ok()) {
       why = std::string(ready.message());
       MoveOn();
-      if (!absl::IsUnauthenticated(ready)) continue;
+      if (!absl::IsUnauthenticated(ready) && !absl::IsNotFound(ready)) continue;
       if (again) break;
       return Reply::Error(why);
     }
@@ -168,8 +179,8 @@ absl::StatusOr<Reply> StoreClient::Try(Name name, const std::vector<Words>& comm
     if (again && IsFinalRefusal(error)) return absl::UnknownError(reply->text);
     const bool unknown = !reply.ok() || error.starts_with("UNKNOWN");
     const bool is_moved = error.starts_with("MOVED") && !PLANTED_BUG(kRestoreStopsAtRedirection);
-    const bool refused =
-        is_moved || error.starts_with("OVERLOADED") || error.starts_with("CLUSTERDOWN");
+    const bool refused = is_moved || error.starts_with("OVERLOADED") ||
+                         error.starts_with("LOADING") || error.starts_with("CLUSTERDOWN");
     DECISION_IF(is_error || unknown, kWholeNode, "{} request {} after attempt {}: {}",
                 unknown || refused ? "retries" : "ends", name.sequence, attempt + 1,
                 reply.ok() ? reply->text : reply.status().ToString());

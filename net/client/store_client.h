@@ -7,7 +7,7 @@
 // Each command gets a name (CLIENT ONCE, net/README.md), which the store keeps together with its
 // effect. When a reply is lost, the client retries at the next node under the same name, and gets
 // the original reply. The client itself fetches the tokens that names need. All keys of a command
-// must share one {tag}. The client follows the redirection MOVED.
+// must be in one object. The client follows the redirection MOVED.
 //
 // Blocking, and not thread-safe: each thread needs a client of its own.
 #ifndef PAXOSSTORE_NET_CLIENT_STORE_CLIENT_H_
@@ -66,6 +66,9 @@ class StoreClient {
   StoreClient(const StoreClient&) = delete;
   StoreClient& operator=(const StoreClient&) = delete;
 
+  // Selects the database of all later commands. They get an error reply if it is not declared.
+  void Select(uint32_t database);
+
   // Executes `command` at most once, retrying at other nodes if necessary. Returns the store's
   // reply, which may be an error reply (WRONGTYPE ...). The status Unavailable means that the
   // command was not executed; Unknown means that it may have been executed, or may still be.
@@ -102,6 +105,7 @@ class StoreClient {
   const StoreClientOptions options_;
   const uint64_t client_;
   uint64_t sequence_ = 0;
+  uint32_t database_ = 0;
   // The request id that next() has reserved for the next command, if any.
   std::optional<Name> noted_;
   TokenClock tokens_;

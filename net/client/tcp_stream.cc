@@ -3,6 +3,8 @@
 #include <utility>
 #include <vector>
 
+#include "net/tls/tls_stream.h"
+
 namespace paxosstore::net {
 namespace {
 
@@ -31,8 +33,18 @@ TcpStream::TcpStream(System& system, const std::string& host, uint16_t port, Dur
           Complete(stream.status());
         });
     // An unreachable address also fails with DeadlineExceeded, but leaves time for the next one.
-    if (Await() || !completed) return;
+    if (Await() || !completed) break;
   }
+  if (ok() && system.client_tls() != nullptr) StartTls(*system.client_tls(), host);
+}
+
+void TcpStream::StartTls(const TlsContext& tls, const std::string& host) {
+  // An empty name would turn the verification of the host off.
+  auto session = tls.NewClient(host.empty() ? stream_->remote().address : host);
+  stream_ = std::make_unique<TlsStream>(std::move(stream_), loop_.get(), std::move(session));
+  stream_->WaitWritable([this](absl::Status status) { Complete(std::move(status)); });
+  if (!Await() && timed_out())
+    status_ = absl::DeadlineExceededError("the TLS handshake timed out; does the node use TLS?");
 }
 
 void TcpStream::ExpireAfter(Duration timeout) { deadline_ = clock_->Now() + timeout; }

@@ -18,7 +18,8 @@ namespace paxosstore::net {
 class TcpStream {
  public:
   // Connects to `host`, an address or a name, waiting at most `timeout`. ok() reports whether that
-  // succeeded. `system` must outlive the stream.
+  // succeeded. `system` must outlive the stream. It also decides whether TLS is used
+  // (tls_client_system.h).
   TcpStream(System& system, const std::string& host, uint16_t port, Duration timeout);
 
   // Sets one deadline, `timeout` from now, for all following operations.
@@ -36,6 +37,7 @@ class TcpStream {
   std::string error() const { return std::string(status_.message()); }
 
  private:
+  void StartTls(const TlsContext& tls, const std::string& host);
   // Runs the loop until the outstanding operation calls Complete, or until the deadline. Returns
   // ok(). After a timeout the loop never runs again, so the operation cannot complete later.
   bool Await();

@@ -14,7 +14,7 @@
 #include "net/node/config.pb.h"
 #include "net/node/settings/shard_settings.h"
 #include "net/node/settings/text_file.h"
-#include "net/server/password_hash.h"
+#include "net/node/user_settings.h"
 
 namespace paxosstore {
 
@@ -127,13 +127,45 @@ void ReadSelf(const FieldReader& whole, std::optional<uint32_t> override, NodeCo
               "there is no node " + std::to_string(self) + " among the nodes");
 }
 
-void ReadUser(const FieldReader& in, net::User* user) {
-  in.Require("hash");
-  user->name = "default";
-  in.Text("name", &user->name);
-  in.Text("hash", &user->hash);
-  in.Check(net::IsPasswordHash(user->hash), "hash",
-           "is not a password hash; create one with paxosstored --hash-password");
+void ReadTls(const FieldReader& in, NodeConfig& config) {
+  using enum net::TlsMode;
+  const auto mode = [&in](const char* field) {
+    std::string word = "required";
+    in.Word(field, {"off", "optional", "required"}, &word);
+    return word == "off" ? kOff : word == "optional" ? kOptional : kRequired;
+  };
+  const auto path = [&](const char* field, bool is_needed) {
+    std::string text;
+    in.Text(field, &text);
+    in.Check(!text.empty() || !is_needed, field, "is missing; docs/TLS.md shows how to create it");
+    in.Check(text.find("-----BEGIN") == text.npos, field, "expected a path, not a file's contents");
+    return config.Resolve(text);
+  };
+  net::TlsSettings& tls = config.tls;
+  tls.clients = mode("clients");
+  tls.peers = mode("peers");
+  tls.certificate_file = path("certificate_file", tls.enabled());
+  tls.key_file = path("key_file", tls.enabled());
+  tls.ca_file = path("ca_file", tls.peers != kOff);
+}
+
+void ReadSingleObjects(const FieldReader& in, DeclaredObjects& declared) {
+  const auto add = [&](const char* field, std::string object) {
+    const absl::Status added = declared.Add(std::move(object));
+    in.Check(added.ok(), field, std::string(added.message()));
+  };
+  std::vector<std::string> prefixes;
+  std::vector<uint32_t> databases;
+  in.Texts("prefixes", &prefixes);
+  in.Numbers("databases", &databases);
+  for (const std::string& prefix : prefixes) {
+    in.Check(!prefix.empty(), "prefixes", "is empty; for all keys, write `databases: 0`");
+    if (!prefix.empty()) add("prefixes", std::string(kPrefixMarker) + prefix);
+  }
+  for (const uint32_t database : databases) {
+    in.Check(database < kDatabases, "databases", "expected a number from 0 to 15");
+    if (database < kDatabases) add("databases", ObjectOfDatabase(database));
+  }
 }
 
 template <typename Io>
@@ -148,6 +180,7 @@ void BindResp(const Io& io, net::ServerOptions* server) {
   io.Time("drain_max", Seconds(1), Seconds(3600), &server->drain_max);
   io.Flag("fan_out", &server->fan_out);
   io.Flag("forward", &server->forward);
+  io.Flag("protected_mode", &server->protected_mode);
 }
 
 template <typename Io>
@@ -186,12 +219,15 @@ void Read(System& system, const FieldReader& whole, std::optional<uint32_t> self
   }
   whole.Sub("resp", true, [&](const FieldReader& in) {
     in.Text("listen", &config.resp_listen);
-    in.Each("users", &config.server.users, ReadUser);
+    ReadUsers(in, &config.server.users);
   });
   whole.Sub("peers", true, [&](const FieldReader& in) {
     in.Text("listen", &config.peer_listen);
     in.Text("secret_file", &config.secret_file);
   });
+  whole.Sub("tls", true, [&](const FieldReader& in) { ReadTls(in, config); });
+  whole.Sub("single_objects", true,
+            [&](const FieldReader& in) { ReadSingleObjects(in, config.single_objects); });
   BindSettings(system, whole, any_size, &config);
   // Replicas have their own heartbeats, which must not time out before the connection does.
   const Duration silence = config.network.heartbeat_every * config.network.silent_heartbeats_max;
@@ -204,6 +240,10 @@ void Read(System& system, const FieldReader& whole, std::optional<uint32_t> self
 const NodeConfig::Node* NodeConfig::Find(NodeId id) const {
   const auto found = std::ranges::find(nodes, id, &Node::id);
   return found == nodes.end() ? nullptr : &*found;
+}
+
+std::string NodeConfig::Resolve(const std::string& path) const {
+  return path.starts_with('/') ? path : file.substr(0, file.rfind('/') + 1) + path;
 }
 
 const NodeConfig::Node& NodeConfig::Self() const {
@@ -237,9 +277,8 @@ absl::StatusOr<NodeConfig> ParseConfig(System& system, const std::string& text,
   config::Config message;
   NodeConfig config;
   config.file = file;
-  RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& whole) {
-    Read(system, whole, self, any_size, config);
-  }));
+  const auto read = [&](const FieldReader& whole) { Read(system, whole, self, any_size, config); };
+  RETURN_IF_ERROR(settings::ReadFields(text, file, &message, read, /*has_secrets=*/true));
   if (config.resp_listen.empty()) config.resp_listen = config.Self().host;
   if (config.peer_listen.empty()) config.peer_listen = config.Self().host;
   return config;

@@ -12,10 +12,12 @@
 
 #include "absl/status/statusor.h"
 #include "core/base/ids.h"
+#include "core/cluster/declared_objects.h"
 #include "core/cluster/placement.h"
 #include "core/replica/shard.h"
 #include "core/runtime/system.h"
 #include "net/server/options.h"
+#include "net/tls/tls_settings.h"
 #include "net/transport/tcp_network.h"
 #include "storage/engines/engine_options.h"
 #include "storage/log/file_format.h"
@@ -57,7 +59,11 @@ struct NodeConfig {
   std::string secret_file;
   // The keys with which nodes authenticate each other. LoadSecret reads them from a separate file.
   net::ClusterSecret secret;
+  // The files and modes of TLS. NodeTls::Load makes `server.tls` from them.
+  net::TlsSettings tls;
   std::string log_level = "info";
+  // The declarations in the file. Those of the cluster may differ (declaration_agreement.h).
+  DeclaredObjects single_objects;
   net::ServerOptions server;
   net::TcpNetworkOptions network;
   ShardOptions shard;
@@ -67,6 +73,8 @@ struct NodeConfig {
   uint32_t reads_upto = storage::kDataFormat;
 
   const Node& Self() const;
+  // Resolves a path in the configuration: a relative one starts at the directory of `file`.
+  std::string Resolve(const std::string& path) const;
   // Returns the configuration file's entry for the node `id`, or null if there is none.
   const Node* Find(NodeId id) const;
   std::vector<NodeId> NodeIds() const;

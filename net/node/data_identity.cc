@@ -19,8 +19,6 @@
 namespace paxosstore {
 namespace {
 
-constexpr const char* kFile = "IDENTITY";
-
 // The content of the identity file. A file that names no format is of format 3.
 struct Identity {
   std::string whose;
@@ -64,7 +62,7 @@ absl::StatusOr<bool> HasShardDirectory(FileSystem& files, const std::string& fol
 
 absl::Status WriteIdentityFile(FileSystem& files, const std::string& folder,
                                const std::string& text) {
-  const std::string path = folder + "/" + kFile;
+  const std::string path = folder + "/" + kIdentityFile;
   DECISION(kWholeNode, "writes {}: {}", path, text);
   if (PLANTED_BUG(kIdentityNotSynced)) {
     ASSIGN_OR_RETURN(const auto file, files.Open(path, FileSystem::Access::kOverwrite));
@@ -148,13 +146,13 @@ std::string Whose(const NodeConfig& config) {
 }
 
 absl::Status CheckIsSupported(System& system, const std::string& folder) {
-  const std::string path = folder + "/" + kFile;
+  const std::string path = folder + "/" + kIdentityFile;
   return CheckIdentity(path, Parse(ReadWholeFile(system.files(), path).value_or("")),
                        storage::kDataFormat);
 }
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(System& system, const std::string& folder) {
-  const std::string path = folder + "/" + kFile;
+  const std::string path = folder + "/" + kIdentityFile;
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
   std::optional<DataIdentity> identity;
   if (text.ok()) identity = ParseWhose(Parse(*text).whose);
@@ -168,7 +166,7 @@ absl::Status WriteDataIdentity(System& system, const std::string& folder,
 }
 
 absl::StatusOr<uint32_t> ClaimDataDirectory(System& system, const NodeConfig& config) {
-  const std::string path = config.data_dir + "/" + kFile;
+  const std::string path = config.data_dir + "/" + kIdentityFile;
   const std::string ours = Whose(config);
   const std::string text_if_new = TextOf(ours, storage::kOldestDataFormat);
   FileSystem& files = system.files();
@@ -177,7 +175,7 @@ absl::StatusOr<uint32_t> ClaimDataDirectory(System& system, const NodeConfig& co
     ASSIGN_OR_RETURN(const bool has_data, HasShardDirectory(files, config.data_dir));
     if (has_data) {
       return absl::FailedPreconditionError(
-          "data directory " + config.data_dir + " holds data but no file " + kFile +
+          "data directory " + config.data_dir + " holds data but no file " + kIdentityFile +
           ", which identifies its node: restore that file, or use another directory");
     }
     RETURN_IF_ERROR(WriteIdentityFile(files, config.data_dir, text_if_new));

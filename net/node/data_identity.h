@@ -20,6 +20,12 @@
 
 namespace paxosstore {
 
+inline constexpr char kIdentityFile[] = "IDENTITY";
+
+// This empty file in a data directory says that the cluster has begun to declare objects
+// (net/transport/declaration_use.h).
+inline constexpr char kDeclaresFile[] = "SINGLE_OBJECTS";
+
 struct DataIdentity {
   NodeId node;
   std::string cluster;

@@ -13,6 +13,8 @@
 #include "core/base/status_macros.h"
 #include "core/runtime/files.h"
 #include "net/node/data_identity.h"
+#include "net/node/data_privacy.h"
+#include "net/tls/node_tls.h"
 
 namespace paxosstore {
 
@@ -51,6 +53,16 @@ std::vector<std::string> TwinsOf(const net::TcpNetwork& network, ShardId shard) 
   return twins;
 }
 
+void ReloadCertificates(net::NodeTls* tls, spdlog::logger& log) {
+  if (tls == nullptr) {
+    log.info("SIGHUP: there are no certificates to reload; other changes need a restart");
+  } else if (const absl::Status status = tls->Reload(); status.ok()) {
+    log.info("SIGHUP: reloaded the certificates; other changes need a restart");
+  } else {
+    log.error("SIGHUP: keeping the previous certificates: {}", std::string(status.message()));
+  }
+}
+
 }  // namespace
 
 Node::Node(System* system, NodeConfig config, std::shared_ptr<spdlog::logger> log)
@@ -82,7 +94,8 @@ void Node::MakeHosts() {
                                home().Post([this, shard, now] { OnMembers(shard, now); });
                              }};
     hosts_[shard.value()] = std::make_unique<NodeShard>(
-        system_, &config_, shard, loops_[i % threads].get(), log_, std::move(events));
+        system_, &config_, shard, loops_[i % threads].get(), log_, declarations_.gate(shard),
+        declarations_.use(), std::move(events));
   }
   hosts_.front()->network().OnMoved(std::bind_front(&Node::OnMoved, this, ShardId(0)));
 }
@@ -94,6 +107,11 @@ absl::Status Node::Prepare() {
                                   ReasonOf(made));
   }
   RETURN_IF_ERROR(data_format_.ClaimDirectory());
+  RETURN_IF_ERROR(declarations_.Prepare());
+  if (const absl::Status closed = MakeDataPrivate(files, config_.data_dir); !closed.ok()) {
+    log_->warn("other users may be able to read the data ({}): run chmod -R go= {}",
+               std::string(closed.message()), config_.data_dir);
+  }
   const std::string started_file = config_.data_dir + "/" + kStartedFile;
   const absl::Status marker = files.Stat(started_file).status();
   if (!marker.ok() && !absl::IsNotFound(marker)) return marker;
@@ -121,13 +139,14 @@ absl::Status Node::Prepare() {
     RETURN_IF_ERROR(server_->ListenForMetrics(config_.resp_listen, port));
   }
   signals_ = system_->WatchSignals(home(), [this](Signal signal) {
+    if (signal == Signal::kHangup) return ReloadCertificates(config_.server.tls.get(), *log_);
     BeginShutdown(signal == Signal::kTerminate ? "SIGTERM" : "SIGINT");
   });
   return absl::OkStatus();
 }
 
 std::optional<int> Node::Run() {
-  joining_since_ = system_->clock().Now();
+  shards_.joining_since = system_->clock().Now();
   for (const auto& host : hosts_) host->Start(NodesToDial());
   std::vector<std::unique_ptr<Thread>> threads;
   for (size_t i = 1; i < loops_.size(); ++i)
@@ -146,6 +165,8 @@ void Node::OnShardReady(Incarnation incarnation) {
     backends_.push_back(
         std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices, config_.shard));
   }
+  declarations_.Start({&home(), backends_.front().get(), server_.get(), &placement_, &book_,
+                       [this] { return NodesUnreadyForDeclarations(); }});
   LeaveIfRemoved();
   JoinThenServe();
 }
@@ -154,9 +175,10 @@ void Node::OnShardReady(Incarnation incarnation) {
 // still being dialled.
 void Node::JoinThenServe() {
   if (stopping_) return;
-  const bool waited_enough = system_->clock().Now() - joining_since_ > kJoinMax;
+  const bool waited_enough = system_->clock().Now() - shards_.joining_since > kJoinMax;
   const bool has_joined = backends_.front()->QuorumReachable() && server_->relay().IsCaughtUp();
-  if (has_joined || waited_enough) return Serve();
+  declarations_.Poll();
+  if ((has_joined || waited_enough) && !declarations_.IsWorthWaitingFor()) return Serve();
   home().After(kJoinPoll, [this] { JoinThenServe(); });
 }
 
@@ -188,6 +210,7 @@ void Node::OnMembers(ShardId shard, const Configuration& now) {
   server_->SetNodes(book_.Peers(), book_.Idle(), book_.Holders());
   const NodeShard::Nodes nodes = NodesToDial();
   for (const auto& host : hosts_) host->SetNodes(nodes);
+  declarations_.Poll();
   LeaveIfRemoved();
 }
 
@@ -218,6 +241,23 @@ DirectoryFormat::Announced Node::DataFormatsOfOthers() const {
   return {formats.begin(), formats.end()};
 }
 
+// An older version counts even if it is not a member, because it could be added later.
+std::set<NodeId> Node::NodesUnreadyForDeclarations() {
+  data_format_.Follow(DataFormatsOfOthers(), system_->clock().Now());
+  std::set<NodeId> unready = book_.Members();
+  unready.erase(config_.self);
+  for (const auto& [node, format] : hosts_.front()->network().DataFormats()) {
+    if (format >= kDataFormatOfDeclarations) {
+      unready.erase(node);
+    } else if (format != 0) {
+      unready.insert(node);
+    }
+  }
+  if (unready.empty() && data_format_.now() < kDataFormatOfDeclarations)
+    unready.insert(config_.self);
+  return unready;
+}
+
 void Node::WatchDataFormat() {
   const DirectoryFormat::Announced others = DataFormatsOfOthers();
   data_format_.Follow(others, system_->clock().Now());
@@ -236,6 +276,7 @@ void Node::WatchOthers(FailureDetector detector) {
     if (now >= *detector.Deadline(node, allowed)) down.insert(node);
   }
   server_->SetDown(std::move(down));
+  declarations_.Poll();
   server_->SetTwins(TwinsOf(hosts_.front()->network(), ShardId(0)));
   home().After(kDownAfter / 2,
                [this, known = std::move(detector)]() mutable { WatchOthers(std::move(known)); });
@@ -248,7 +289,8 @@ void Node::BeginShutdown(const std::string& why) {
   log_->info("{}: finishing the requests in progress", why);
   if (PLANTED_BUG(kStopsWithoutDraining)) return StopAll();
   // The shards serve until the clients are done: one command may consist of many requests.
-  server_->Drain([this] {
+  // A removed node takes no new commands, because the other nodes are about to disconnect from it.
+  server_->Drain(/*keeps_serving=*/!book_.WasRemoved(config_.self), [this] {
     for (const auto& host : hosts_) host->Drain([this] { home().Post([this] { OnDrained(); }); });
   });
   for (const auto& host : hosts_) host->BeginStop();

@@ -13,6 +13,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@
 #include "core/runtime/system.h"
 #include "net/node/address_book.h"
 #include "net/node/config.h"
+#include "net/node/declaration_agreement.h"
 #include "net/node/directory_format.h"
 #include "net/node/node_shard.h"
 #include "net/server/server.h"
@@ -51,6 +53,7 @@ class Node {
   void LeaveIfRemoved();
   NodeShard::Nodes NodesToDial() const;
   DirectoryFormat::Announced DataFormatsOfOthers() const;
+  std::set<NodeId> NodesUnreadyForDeclarations();
   void JoinThenServe();
   void WatchDataFormat();
   void WatchOthers(FailureDetector detector);
@@ -66,6 +69,7 @@ class Node {
   Placement placement_;
   AddressBook book_{&config_, &placement_};
   DirectoryFormat data_format_;
+  DeclarationAgreement declarations_{system_, &config_, log_};
   // The event loops. They are declared before the fields that use them, so they outlive those.
   std::vector<std::unique_ptr<EventLoop>> loops_;
   // The node's shards, indexed by shard id.
@@ -80,8 +84,8 @@ class Node {
     // The highest incarnation (count of starts) that any shard has reported.
     Incarnation incarnation;
     bool have_moved = false;
+    Instant joining_since;
   } shards_;
-  Instant joining_since_;
   bool stopping_ = false;
   std::optional<int> exit_code_ = 0;
 };

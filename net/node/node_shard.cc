@@ -21,10 +21,12 @@ constexpr Duration kTimeToMeet = Milliseconds(500);
 }  // namespace
 
 NodeShard::NodeShard(System* system, const NodeConfig* config, ShardId shard, EventLoop* loop,
-                     std::shared_ptr<spdlog::logger> log, Events events)
+                     std::shared_ptr<spdlog::logger> log, ObjectGate* gate,
+                     DeclarationUse* declarations, Events events)
     : system_(system),
       config_(config),
       loop_(loop),
+      declarations_{gate, declarations},
       shard_log_(shard, config->data_dir + "/shard-" + ToString(shard), log),
       events_(std::move(events)),
       random_(system->NewRandom()),
@@ -45,6 +47,7 @@ absl::Status NodeShard::Prepare(Route first, bool had_directory) {
   hooks.on_opened = [this](ShardContext* context) {
     opens_at_start_ = !is_connected_;
     if (opens_at_start_) Connect(entries().incarnation());
+    context->gate = declarations_.gate;
     context->may_bootstrap = owner_.may_bootstrap();
     return absl::OkStatus();
   };
@@ -140,6 +143,8 @@ void NodeShard::Connect(Incarnation incarnation) {
   net::Identity me =
       IdentityOf(*config_, route().shard, incarnation, random_->Next(Draw::kKnob) | 1);
   me.bootstrap = owner_.bootstrap();
+  me.declarations = declarations_.use;
+  if (config_->tls.peers != net::TlsMode::kOff) me.tls = config_->server.tls.get();
   network_.Start(me, {});
   FollowRoute();
   WatchVoters(0, Now());
@@ -147,6 +152,7 @@ void NodeShard::Connect(Incarnation incarnation) {
 }
 
 void NodeShard::FollowRoute() {
+  declarations_.gate->SetMember(route().NamesSelf());
   const Configuration& initial_members = route().placement->InitialMembersOf(route().shard);
   owner_.bootstrap()->SetMembers(route().members.Nodes(), initial_members.members.front().id);
   if (is_connected_) network_.SetPeers(PeersOf(route(), nodes_.all, nodes_.may_have_moved));

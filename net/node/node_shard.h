@@ -8,6 +8,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
+#include "core/cluster/object_gate.h"
 #include "core/runtime/system.h"
 #include "net/node/config.h"
 #include "net/node/host/shard_host.h"
@@ -15,6 +16,7 @@
 #include "net/node/shard_owner.h"
 #include "net/server/node_facts.h"
 #include "net/server/shard_backend.h"
+#include "net/transport/declaration_use.h"
 #include "net/transport/tcp_network.h"
 
 namespace paxosstore {
@@ -42,7 +44,8 @@ class NodeShard {
   // Creates the shard `shard`, which will run on `loop`. All pointers must outlive this object.
   // Create and destroy it while the loop is not running.
   NodeShard(System* system, const NodeConfig* config, ShardId shard, EventLoop* loop,
-            std::shared_ptr<spdlog::logger> log, Events events);
+            std::shared_ptr<spdlog::logger> log, ObjectGate* gate, DeclarationUse* declarations,
+            Events events);
   NodeShard(const NodeShard&) = delete;
   NodeShard& operator=(const NodeShard&) = delete;
 
@@ -67,7 +70,13 @@ class NodeShard {
   // Returns the pointers through which the RESP server uses this shard. REQUIRES: Prepare has
   // succeeded.
   net::ShardBackend::Slice slice() {
-    return {&host_.router(), &network_, loop_, &host_.stores(), &reach_};
+    return {&host_.router(),
+            &network_,
+            loop_,
+            &host_.stores(),
+            &reach_,
+            disk_.get(),
+            config_->store.free_bytes_min};
   }
 
  private:
@@ -85,6 +94,10 @@ class NodeShard {
   System* const system_;
   const NodeConfig* const config_;
   EventLoop* const loop_;
+  const struct {
+    ObjectGate* gate;
+    DeclarationUse* use;
+  } declarations_;
   ShardLog shard_log_;
   Events events_;
   Nodes nodes_;

@@ -58,10 +58,7 @@ absl::Status CheckAllOnLoopback(const NodeConfig& config, const std::string& pat
 
 // A relative path starts at the directory of the configuration file.
 std::string SecretPathOf(const NodeConfig& config) {
-  const std::string name = config.secret_file.empty() ? kSecretFileName : config.secret_file;
-  const size_t slash = config.file.rfind('/');
-  if (name.front() == '/' || slash == std::string::npos) return name;
-  return config.file.substr(0, slash + 1) + name;
+  return config.Resolve(config.secret_file.empty() ? kSecretFileName : config.secret_file);
 }
 
 }  // namespace
@@ -72,6 +69,12 @@ absl::StatusOr<net::ClusterSecret> LoadSecret(System& system, const NodeConfig& 
   if (config.secret_file.empty() && absl::IsNotFound(info.status())) {
     RETURN_IF_ERROR(CheckAllOnLoopback(config, path));
     return net::ClusterSecret();
+  }
+  const bool may_be_key = config.secret_file.size() >= kKeyBytesLeast &&
+                          config.secret_file.find_first_of("/.") == std::string::npos;
+  if (!info.ok() && may_be_key) {
+    return absl::NotFoundError(
+        config.file + ": peers.secret_file: names no file; give the path of the file, not the key");
   }
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
   if (!info.ok() || !text.ok()) return absl::NotFoundError(path + ": cannot be read");

@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,6 +16,7 @@
 #include "core/forward/router.h"
 #include "core/messages/request.h"
 #include "core/replica/shard.h"
+#include "net/server/cluster_view.h"
 #include "net/transport/stats.h"
 #include "storage/engines/engine_set.h"
 
@@ -24,9 +26,17 @@ namespace paxosstore::net {
 struct BackendSnapshot {
   uint64_t live_keys = 0;
   uint64_t expiring_keys = 0;
+  // The parts of these two numbers that are in databases other than 0, by database.
+  std::map<uint32_t, model::StoredKeys> databases;
   // The smallest number of connected peers that any shard has.
   uint32_t peers_up_min = 0;
   ShardStats shards;
+  ShardMetrics metrics;
+  ClusterView cluster;
+  // The free space on the fullest disk of any shard, or UINT64_MAX if it is not known.
+  uint64_t disk_free_bytes = UINT64_MAX;
+  // Commands that add data are refused when less than this is free.
+  uint64_t disk_reserved_bytes = 0;
   TransportStats transport;
   // The statistics of each storage engine, indexed by EngineKind.
   std::array<EngineStats, storage::EngineSet::kKinds> engines;

@@ -102,7 +102,8 @@ OptionalReply ClusterBackup(ServerCall& call) {
 OptionalReply ClusterDump(ServerCall& call) {
   const int64_t first = ParseInteger(call.argv[3]).value_or(-1);
   if (first < 0) return model::NotAnIntegerError();
-  if (ObjectOfKey(call.argv[2]) != call.argv[2]) return Reply::Error("ERR no object has this name");
+  if (ObjectOfKey(call.argv[2]) != call.argv[2] && !IsDeclaredObject(call.argv[2]))
+    return Reply::Error("ERR no object has this name");
   if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
   Backend& backend = *call.core.backend;
   backend.Submit(

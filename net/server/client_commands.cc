@@ -9,6 +9,7 @@
 #include "core/model/errors.h"
 #include "net/server/loops.h"
 #include "net/server/server_command.h"
+#include "net/server/user_limits.h"
 
 namespace paxosstore::net {
 
@@ -23,12 +24,13 @@ std::string Line(const ServerCore& core, const ServerClient& client) {
   const Session& s = client.session();
   const Instant now = core.clock->Now();
   return absl::StrFormat(
-      "id=%u addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=N db=0 sub=0 psub=0 ssub=0 "
+      "id=%u addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=N db=%u sub=0 psub=0 ssub=0 "
       "multi=-1 omem=%u events=r cmd=%s user=%s redir=-1 resp=%d lib-name=%s lib-ver=%s "
       "in-flight=%u tot-cmds=%u thread=%u",
       s.id, s.address, s.local_address, s.name, SecondsSince(s.since, now),
-      SecondsSince(s.last_command, now), client.output_bytes(), s.last_command_name, s.user,
-      s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands, core.thread);
+      SecondsSince(s.last_command, now), s.database, client.output_bytes(), s.last_command_name,
+      s.user, s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands,
+      core.thread);
 }
 
 // Runs `ask` on all event loops, and replies with the result of `say` on their answers.
@@ -93,9 +95,9 @@ OptionalReply ClientOnce(ServerCall& call) {
     return model::NotAnIntegerError();
   if (*client <= 0 || *sequence <= 0) return Reply::Error("ERR both numbers must be positive");
   if (*token < 0) return Reply::Error("ERR the token must be one from CLIENT TOKEN");
-  call.client.session().request_id =
-      RequestId{ClientId(static_cast<uint64_t>(*client)), static_cast<uint64_t>(*sequence),
-                EntryId(), /*first=*/!again, static_cast<uint64_t>(*token)};
+  call.client.session().request_id = RequestId{
+      ClientIdOf(call.client.session(), static_cast<uint64_t>(*client)),
+      static_cast<uint64_t>(*sequence), EntryId(), /*first=*/!again, static_cast<uint64_t>(*token)};
   return Reply::Ok();
 }
 
@@ -154,9 +156,13 @@ OptionalReply ClientList(ServerCall& call) {
     return model::SyntaxError();
   }
   using Lines = std::map<uint64_t, std::string>;  // sorted by id, so in the order of connecting
-  const auto list = [type, ids = std::move(ids)](const ServerCore& core) {
+  // Job queues find their workers with this command, so a limited user sees its own connections.
+  const Session& asking = call.client.session();
+  const User* const only = IsLimited(asking) ? asking.account : nullptr;
+  const auto list = [type, only, ids = std::move(ids)](const ServerCore& core) {
     Lines lines;
     for (const auto& [id, client] : core.clients) {
+      if (only != nullptr && client->session().account != only) continue;
       if (!IsOfType(client->session(), type)) continue;
       if (ids.empty() || std::ranges::count(ids, id) > 0) lines[id] = Line(core, *client);
     }

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "absl/strings/str_format.h"
+#include "core/cluster/members_object.h"
 #include "core/cluster/placement.h"
 #include "core/model/errors.h"
 #include "net/server/server_command.h"
@@ -28,13 +29,17 @@ std::string IdText(NodeId node) { return absl::StrFormat("%040x", node.value());
 }  // namespace
 
 OptionalReply ClusterKeySlot(ServerCall& call) {
-  return Reply::Integer(SlotOfObject(ObjectOfKey(call.argv[2])));
+  return Reply::Integer(SlotOfObject(call.ObjectOf(call.argv[2])));
 }
 
 OptionalReply ClusterRecover(ServerCall& call) {
   if (call.argv.size() > 3) return model::SyntaxError();
   std::optional<std::string> object;
-  if (call.argv.size() == 3) object = ObjectOfKey(call.argv[2]);
+  if (call.argv.size() == 3) {
+    // The argument is a key, or the name of an object as INFO shows it.
+    const std::string_view name = call.argv[2];
+    object = IsDeclaredObject(name) || name == kDeclarationsObject ? name : call.ObjectOf(name);
+  }
   call.core.backend->Recover(std::move(object),
                              [answer = call.client.Defer()](bool recovering) mutable {
                                std::move(answer)(Reply::Integer(recovering ? 1 : 0));

@@ -72,8 +72,11 @@ CommandInfoRow RowOf(const ServerCommand& command, const std::string& container 
            absl::string_view(command.flags.data(), command.flags.size()), ' ', absl::SkipEmpty())) {
     row.flags.push_back(Reply::Simple(std::string(flag)));
   }
-  row.first_key = row.key_step = command.last_key == 0 ? 0 : 1;
   row.last_key = command.last_key;
+  // Shard channels are not keys, but cluster clients route them by these positions, as with Redis.
+  if (command.name == "spublish") row.last_key = 1;
+  if (command.name == "ssubscribe" || command.name == "sunsubscribe") row.last_key = -1;
+  row.first_key = row.key_step = row.last_key == 0 ? 0 : 1;
   row.group = command.group;
   row.since = command.since;
   row.summary = command.summary;

@@ -27,13 +27,20 @@ std::function<std::string(const ServerCore&)> Fixed(std::string value) {
   return [value](const ServerCore&) { return value; };
 }
 
+std::string CountDatabases(const ServerCore& core) {
+  uint32_t last = 0;
+  for (const std::string& object : core.node.declarations.agreed.names())
+    last = std::max(last, DatabaseOfObject(object));
+  return std::to_string(last + 1);
+}
+
 // The settings, sorted by name. The Fixed values describe this store in Redis's vocabulary.
 const std::vector<Setting>& Settings() {
   static const auto* const settings = new std::vector<Setting>{
       {"appendfsync", Fixed("always"), nullptr},
       {"appendonly", Fixed("yes"), nullptr},
       {"cluster-enabled", Fixed("no"), nullptr},
-      {"databases", Fixed("1"), nullptr},
+      {"databases", CountDatabases, nullptr},
       {"dir", [](const ServerCore& core) { return core.node.data_dir; }, nullptr},
       {"maxclients",
        [](const ServerCore& core) { return std::to_string(core.shared->clients_max); },
@@ -198,7 +205,10 @@ OptionalReply ConfigSet(ServerCall& call) {
 
 OptionalReply ConfigResetStat(ServerCall& call) {
   for (ServerCore& there : call.core.shared->cores) {
-    NotifyLoop(call.core, call.client, there, [](ServerCore& core) { core.counters = {}; });
+    NotifyLoop(call.core, call.client, there, [](ServerCore& core) {
+      core.counters = {};
+      core.command_stats.Reset();
+    });
   }
   return Reply::Ok();
 }

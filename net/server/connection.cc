@@ -11,11 +11,15 @@
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
+#include "net/server/connection_drain.h"
 #include "net/server/fan_out.h"
 #include "net/server/keyless_scripts.h"
 #include "net/server/outcome.h"
 #include "net/server/permissions.h"
+#include "net/server/script_messages.h"
 #include "net/server/submit_all.h"
+#include "net/server/subscribers.h"
+#include "net/server/user_limits.h"
 
 namespace paxosstore::net {
 
@@ -33,10 +37,11 @@ constexpr size_t kIdleArgsMax = 64;
 constexpr uint64_t kBytesOfRequest = 2 << 10;
 
 // Returns the object that contains all keys of the command, or nullopt if they span several.
-std::optional<std::string_view> CommonObject(const model::Command& command) {
-  const std::string_view object = ObjectOfKey(command.Key(0));
+std::optional<std::string_view> CommonObject(const NodeFacts& node, uint32_t database,
+                                             const model::Command& command) {
+  const std::string_view object = node.ObjectOf(database, command.Key(0));
   for (size_t i = 1; i < command.KeyCount(); ++i) {
-    if (ObjectOfKey(command.Key(i)) != object) return std::nullopt;
+    if (node.ObjectOf(database, command.Key(i)) != object) return std::nullopt;
   }
   return object;
 }
@@ -46,6 +51,10 @@ bool LoadsStore(const ServerCommand& command) {
   constexpr std::string_view kNames[] = {"exec",  "watch",     "keys",     "scan",
                                          "hscan", "randomkey", "flushall", "flushdb"};
   return std::ranges::find(kNames, command.name) != std::end(kNames);
+}
+
+bool IsFailure(const Result& result) {
+  return result.outcome != Outcome::kOk || result.replies.at(0).kind == Reply::Kind::kError;
 }
 
 std::unique_ptr<PendingCommand> NewPending(ServerCore& core) {
@@ -63,7 +72,7 @@ Connection::Connection(std::unique_ptr<Stream> stream, ServerCore* core, uint64_
   session_.address = ToString(stream_->remote());
   session_.local_address = ToString(stream_->local());
   session_.since = session_.last_command = core_->clock->Now();
-  if (!core_->shared->users->needed()) session_.user = "default";
+  if (IsTrusted(core_->options, stream_->remote().address)) SetUser(*core_, session_, "default");
   core_->clients.emplace(session_.id, this);
 }
 
@@ -106,7 +115,8 @@ void Connection::OnRead(size_t bytes) {
   input_ended_ = bytes == 0;
   core_->counters.bytes_in += bytes;
   session_.last_command = core_->clock->Now();
-  if (output_ended_) return Read();
+  if (core_->draining_since.has_value() && (output_ended_ || DrainDiscardsInput(*core_)))
+    return Read();
   in_.Fill(bytes);
   Pump();
   ChargeUnauthenticated(bytes);
@@ -130,9 +140,9 @@ void Connection::Admit() {
     return Run(argv_);
   }
   const ServerCommand* const command = FindServerCommand(argv_[0]);
-  const bool loads = session_.transaction.open
-                         ? SameWord(argv_[0], "exec")
-                         : MayRun(session_, argv_) && (command == nullptr || LoadsStore(*command));
+  const bool loads = session_.transaction.open ? SameWord(argv_[0], "exec")
+                                               : MayRun(*core_, session_, argv_) &&
+                                                     (command == nullptr || LoadsStore(*command));
   const bool is_newcomer = command == nullptr && share_.in_flight == 0 && !held_back_;
   turned_away_ = loads && is_newcomer && admission.IsOverdue(session_.last_command);
   if (!loads || turned_away_) return Run(argv_);
@@ -153,7 +163,7 @@ void Connection::Pump() {
   if (replies_.size() == 0) after_barrier_ = false;
   if (barrier_ != nullptr && replies_.size() == 0) {
     after_barrier_ = true;
-    RunServer(*std::exchange(barrier_, nullptr), std::exchange(barrier_argv_, {}));
+    std::exchange(barrier_, nullptr)();
   }
   const Instant began = core_->clock->Now();
   while (!closed_ && !MustWait()) {
@@ -217,18 +227,24 @@ void Connection::Run(std::vector<std::string>& argv) {
                        session_.address);
     return Close();
   }
-  if (core_->draining_since.has_value()) return Fill(Reserve(), ShuttingDownError());
+  if (core_->draining_since.has_value() && (output_ended_ || DrainRefusesCommands(*core_)))
+    return Reject(argv[0], ShuttingDownError());
   DECISION(kWholeNode,
            "takes {} from connection {} (user: '{}', open replies: {}, behind a barrier: {})",
            argv[0], session_.id, session_.user, replies_.size(), after_barrier_);
-  if (!MayRun(session_, argv)) return Fill(Reserve(), NotAllowedError(session_));
+  if (!MayRun(*core_, session_, argv)) return Reject(argv[0], RefuseCommand(*core_, session_));
   if (core_->shared->monitors > 0) NotifyMonitors(*core_, *this, argv);
   core_->shared->scripts.Resolve(argv);
+  if (IsLimited(session_)) {
+    if (auto error = ApplyUserLimits(session_, argv)) return Reject(argv[0], *std::move(error));
+  }
+  if (!core_->node.declarations.routing.empty())
+    BindScriptToDatabase(*core_, session_.database, argv);
   if (session_.transaction.open && !IsAboutTransactions(argv[0])) {
     return Fill(Reserve(), session_.transaction.Queue(*core_, std::move(argv)));
   }
   if (session_.subscriptions > 0 && session_.protocol == 2 && !IsForListeners(argv[0])) {
-    return Fill(Reserve(), OnlyForListenersError(argv[0]));
+    return Reject(argv[0], OnlyForListenersError(argv[0]));
   }
   if (const ServerCommand* command = turned_away_ ? nullptr : FindServerCommand(argv[0])) {
     after_barrier_ = IsBarrier(*command, argv, session_) ||
@@ -236,8 +252,7 @@ void Connection::Run(std::vector<std::string>& argv) {
     if (after_barrier_ && replies_.size() > 0) {
       DECISION(kWholeNode, "holds {} of connection {} until the earlier commands are answered",
                argv[0], session_.id);
-      barrier_ = command;
-      barrier_argv_ = std::move(argv);
+      barrier_ = [this, command, held = std::move(argv)] { RunServer(*command, held); };
       return;
     }
     return RunServer(*command, argv);
@@ -256,9 +271,11 @@ void Connection::Run(std::vector<std::string>& argv) {
 void Connection::TurnAway() {
   DECISION(kWholeNode, "refuses a command of connection {}: the node is overloaded", session_.id);
   ++core_->counters.commands_refused;
+  core_->command_stats.CountRejected(argv_[0]);
   if (silent_ || replies_.size() > 0) return Fill(Reserve(), OverloadedError());
   static const std::string& line = *new std::string("-" + OverloadedError().text + "\r\n");
   ++core_->counters.errors;
+  core_->command_stats.CountError("OVERLOADED");
   out_ += line;
   ScheduleFlush();
 }
@@ -266,6 +283,10 @@ void Connection::TurnAway() {
 void Connection::RunServer(const ServerCommand& command, const std::vector<std::string>& argv) {
   session_.last_command_name = command.name;
   if (argv.size() > 1 && !command.subcommands.empty()) session_.last_command_name += "|" + argv[1];
+  if (!ArityFits(command.arity, argv.size()))
+    return Reject(command.name, model::WrongArityError(command.name));
+  counts_ = &core_->command_stats.Of(command);
+  ++counts_->calls;
   loads_ = LoadsStore(command);
   ServerCall call{*core_, *this, argv};
   OptionalReply reply = RunServerCommand(command, call);
@@ -276,42 +297,51 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
       command.name == "reset" ||
       (command.name == "client" && argv.size() > 1 && SameWord(argv[1], "reply"));
   if (sets_replies && session_.replies == Session::Replies::kOn) silent_ = false;
-  Fill(Reserve(), *std::move(reply));
+  AnswerNow(*std::move(reply));
 }
 
 void Connection::RunData(std::vector<std::string>& argv, Request& request) {
   request.commands.resize(1);
   model::Command& command = request.commands[0];
-  if (auto reply = ParseClientCommand(*core_, argv, command))
-    return Fill(Reserve(), *std::move(reply));
+  if (auto reply = ParseClientCommand(*core_, argv, command)) {
+    if (!model::HasMessages(*reply)) return Fill(Reserve(), *std::move(reply));
+    // A script without keys has run already, but its messages must follow the earlier commands.
+    barrier_ = [this, held = *std::move(reply)]() mutable {
+      PublishAttached(*core_, *this, /*is_repeat=*/false, held);
+      Fill(Reserve(), std::move(held));
+    };
+    return SchedulePump();
+  }
+  counts_ = &core_->command_stats.Of(*command.spec);
+  ++counts_->calls;
   Overwrite(session_.last_command_name, command.spec->name);
   loads_ = true;
-  const auto object = CommonObject(command);
+  const auto object = CommonObject(core_->node, session_.database, command);
   if (!object.has_value()) return RunOnManyObjects(command, request.id);
   if (auto moved = MovedError(core_->options, core_->node, *object)) {
-    return Fill(Reserve(), *std::move(moved));
+    return AnswerNow(*std::move(moved));
   }
-  if (!core_->backend->QuorumReachable(*object)) return Fill(Reserve(), ClusterDownError());
+  if (!core_->backend->QuorumReachable(*object)) return AnswerNow(ClusterDownError());
   Overwrite(request.object, *object);
   Submit(request);
 }
 
 void Connection::RunOnManyObjects(const model::Command& command, const RequestId& id) {
   if (!core_->options.fan_out || !CanFanOut(command) || id.client != ClientId(0)) {
-    return Fill(Reserve(), CrossSlotError());
+    return AnswerNow(CrossSlotError());
   }
   for (size_t i = 0; i < command.KeyCount(); ++i) {
-    const std::string_view its = ObjectOfKey(command.Key(i));
+    const std::string_view its = core_->node.ObjectOf(session_.database, command.Key(i));
     if (auto moved = MovedError(core_->options, core_->node, its)) {
-      return Fill(Reserve(), *std::move(moved));
+      return AnswerNow(*std::move(moved));
     }
-    if (!core_->backend->QuorumReachable(its)) return Fill(Reserve(), ClusterDownError());
+    if (!core_->backend->QuorumReachable(its)) return AnswerNow(ClusterDownError());
   }
   uint64_t bytes = command.KeyCount() * kBytesOfRequest;
   for (const std::string& arg : command.args) bytes += arg.size();
   // Later commands would overtake the parts that are not submitted at once, so they have to wait.
   after_barrier_ = command.KeyCount() > RequestsAtOnce(*core_->backend);
-  FanOut(*core_->backend, command, session_.id, Defer(bytes));
+  FanOut(*core_, session_, command, Defer(bytes));
 }
 
 void Connection::Submit(Request& request) {
@@ -326,15 +356,18 @@ void Connection::Submit(Request& request) {
   if (may_wait) return SubmitWaiting(std::move(request));
   std::unique_ptr<PendingCommand> pending = NewPending(*core_);
   pending->arrived = session_.last_command;
+  pending->counts = counts_;
   pending->name = command.spec->name;
   Overwrite(pending->key, command.Key(0).substr(0, kSlowLogKeyBytesMax));
   pending->bytes = BytesOf(request);
   pending->reply_ticket = Reserve();
+  pending->submission = command.submission;
   core_->admission->Begin(share_, pending->bytes);
   auto done = [self = Ptr(this), pending = std::move(pending)](Result&& result) mutable {
     ServerCore& core = *self->core_;
     core.admission->End(self->share_, pending->bytes);
-    self->OnAnswered(*pending);
+    if (pending->submission != 0) PublishAttached(core, *self, pending->submission, result);
+    self->OnAnswered(*pending, IsFailure(result));
     self->Finish(pending->reply_ticket, std::move(result));
     if (core.spare_pending.size() < kSparePendingMax)
       core.spare_pending.push_back(std::move(pending));
@@ -343,41 +376,23 @@ void Connection::Submit(Request& request) {
   core_->backend->Submit(std::move(request), std::move(done));
 }
 
-void Connection::OnAnswered(const PendingCommand& pending) {
-  if (held_back_ && !closed_) SchedulePump();
-  NoteIfSlow(pending);
-}
-
-void Connection::NoteIfSlow(const PendingCommand& pending) {
-  const Duration took = core_->clock->Now() - pending.arrived;
-  const Duration threshold = core_->shared->slow_above;
-  if (threshold < Duration() || took <= threshold) return;
-  const auto slow_log = core_->shared->slow_log.Lock();
-  SlowCommand* const command = slow_log->Add();
-  if (command == nullptr) return;
-  command->unix_s = core_->clock->WallNow().ms / 1000;
-  command->took = took;
-  command->words.resize(pending.key.empty() ? 1 : 2);
-  command->words[0] = pending.name;
-  if (!pending.key.empty()) command->words[1] = pending.key;
-  command->client = session_.address;
-  command->client_name = session_.name;
-}
-
 // Submits a blocking command. Later commands of the connection start after its reply.
 void Connection::SubmitWaiting(Request request) {
   request.waiter = core_->shared->next_waiter++;
   session_.waits = {request.object, request.waiter};
-  core_->backend->Submit(std::move(request), [self = Ptr(this), ticket = Reserve()](Result result) {
-    self->session_.waits.reset();
-    // The command may have been cancelled before its first read, so a null reply might be wrong.
-    if (self->input_ended_ && result.outcome == Outcome::kOk &&
-        result.replies.at(0).kind == Reply::Kind::kNullArray) {
-      result.replies[0] = Reply::Error("UNBLOCKED not done: the client has closed its side");
-    }
-    self->Finish(ticket, std::move(result));
-    if (!self->closed_) self->SchedulePump();
-  });
+  core_->backend->Submit(
+      std::move(request), [self = Ptr(this), ticket = Reserve(), counts = counts_](Result result) {
+        self->session_.waits.reset();
+        // The command may have been cancelled before its first read, so a null reply might be
+        // wrong.
+        if (self->input_ended_ && result.outcome == Outcome::kOk &&
+            result.replies.at(0).kind == Reply::Kind::kNullArray) {
+          result.replies[0] = Reply::Error("UNBLOCKED not done: the client has closed its side");
+        }
+        if (IsFailure(result)) ++counts->failed;
+        self->Finish(ticket, std::move(result));
+        if (!self->closed_) self->SchedulePump();
+      });
 }
 
 void Connection::Finish(ReplyQueue::Ticket ticket, Result&& result) {
@@ -389,9 +404,9 @@ void Connection::Finish(ReplyQueue::Ticket ticket, Result&& result) {
 Answer Connection::Defer(uint64_t bytes) {
   if (loads_) core_->admission->Begin(share_, bytes);
   return [self = Ptr(this), ticket = Reserve(), arrived = session_.last_command,
-          name = session_.last_command_name, loads = loads_, bytes](Reply reply) {
+          name = session_.last_command_name, counts = counts_, loads = loads_, bytes](Reply reply) {
     if (loads) self->core_->admission->End(self->share_, bytes);
-    self->OnAnswered({arrived, name});
+    self->OnAnswered({arrived, counts, name}, reply.kind == Reply::Kind::kError);
     if (!self->closed_) self->Fill(ticket, std::move(reply));
   };
 }
@@ -419,7 +434,10 @@ ReplyQueue::Ticket Connection::Reserve() {
 
 void Connection::Fill(ReplyQueue::Ticket ticket, Reply&& reply) {
   const bool waited = !pump_scheduled_ && MustWait();
-  if (reply.kind == Reply::Kind::kError) ++core_->counters.errors;
+  if (reply.kind == Reply::Kind::kError) {
+    ++core_->counters.errors;
+    core_->command_stats.CountError(reply.text);
+  }
   replies_.Fill(ticket, std::move(reply), out_);
   ScheduleFlush();
   if (waited) SchedulePump();
@@ -455,7 +473,7 @@ void Connection::Close() {
   CountReadAhead(0);
   StopWaiting();
   AbandonLogin();
-  core_->subscriptions.Lock()->RemoveAll(session_.id);
+  EndSubscriptions(*core_, session_.id);
   StopMonitoring(*core_, session_.id);
   core_->clients.erase(session_.id);
   --core_->sockets;

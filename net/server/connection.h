@@ -51,6 +51,7 @@ class Connection final
 
   Answer Defer() override { return Defer(/*bytes=*/0); }
   Work Hold() override;
+  Work HoldOutput() override;
   void Push(const model::Reply& message) override;
   void Kill() override { Close(); }
   size_t output_bytes() const override {
@@ -82,8 +83,12 @@ class Connection final
   ReplyQueue::Ticket Reserve();
   void Fill(ReplyQueue::Ticket ticket, model::Reply&& reply);
   void Finish(ReplyQueue::Ticket ticket, Result&& result);
-  void OnAnswered(const PendingCommand& pending);
-  void NoteIfSlow(const PendingCommand& pending);
+  void OnAnswered(const PendingCommand& pending, bool failed);
+  void NoteIfSlow(const PendingCommand& pending, Duration took);
+  // Answers the command `name` with `error` before it has started.
+  void Reject(std::string_view name, model::Reply&& error);
+  // Answers the current command, which has started, without waiting for anything.
+  void AnswerNow(model::Reply&& reply);
   void SchedulePump();
 
   void ScheduleFlush();
@@ -114,8 +119,7 @@ class Connection final
   size_t read_ahead_ = 0;
   std::vector<std::string> argv_;
   // The barrier command that waits until all earlier commands are answered; null if there is none.
-  const ServerCommand* barrier_ = nullptr;
-  std::vector<std::string> barrier_argv_;
+  Work barrier_;
   // Whether a barrier command (one that must run alone on its connection) has started. Later
   // commands wait until it is answered.
   bool after_barrier_ = false;
@@ -128,6 +132,8 @@ class Connection final
   bool in_line_ = false;
   // Whether the current command is being refused because of overload.
   bool turned_away_ = false;
+  // The statistics of the command that has started last.
+  CommandCounts* counts_ = nullptr;
   // Whether the current command puts load on the store.
   bool loads_ = false;
   // Whether execution has paused before all received commands had run.

@@ -6,8 +6,12 @@
 
 #include "absl/strings/ascii.h"
 #include "core/base/decision.h"
+#include "core/base/planted_bug.h"
 #include "core/model/errors.h"
+#include "net/server/permissions.h"
 #include "net/server/server_command.h"
+#include "net/server/subscribers.h"
+#include "net/server/user_limits.h"
 
 namespace paxosstore::net {
 
@@ -39,15 +43,23 @@ OptionalReply ReplyOk(ServerCall&) { return Reply::Ok(); }
 OptionalReply Select(ServerCall& call) {
   const auto index = ParseInteger(call.argv[1]);
   if (!index.has_value()) return Reply::Error("ERR invalid DB index");
-  if (*index != 0) return Reply::Error("ERR DB index is out of range");
+  if (*index < 0 || *index >= kDatabases) return Reply::Error("ERR DB index is out of range");
+  const auto database = static_cast<uint32_t>(*index);
+  if (database != 0 && !call.core.node.declarations.routing.Uses(ObjectOfDatabase(database))) {
+    return Reply::Error(
+        "ERR DB index is out of range: the nodes' configuration lacks single_objects { "
+        "databases: " +
+        std::to_string(database) + " }");
+  }
+  call.client.session().database = database;
   return Reply::Ok();
 }
 
 OptionalReply Reset(ServerCall& call) {
-  call.core.subscriptions.Lock()->RemoveAll(call.client.session().id);
+  EndSubscriptions(call.core, call.client.session().id);
   StopMonitoring(call.core, call.client.session().id);
   call.client.session().Reset();
-  call.client.session().user = call.core.shared->users->needed() ? "" : "default";
+  SetUser(call.core, call.client.session(), call.core.shared->users->needed() ? "" : "default");
   return Reply::Simple("RESET");
 }
 
@@ -72,6 +84,7 @@ void LogIn(ServerCall& call, const std::string& user, const std::string& passwor
   ServerCore& core = call.core;
   Session& session = call.client.session();
   const std::string host = session.address.substr(0, session.address.rfind(':'));
+  if (PLANTED_BUG(kPasswordLogged)) core.log->info("client {}: AUTH {} {}", host, user, password);
   session.logging_in = true;
   core.shared->users->Check(
       core.executor, {user, password, session.id, host, session.failed_logins},
@@ -79,7 +92,8 @@ void LogIn(ServerCall& call, const std::string& user, const std::string& passwor
         session.logging_in = false;
         if (verdict != Users::Verdict::kRight)
           return std::move(done)(FailLogin(core, session, verdict));
-        session.user = user;
+        SetUser(core, session, user);
+        if (IsLimited(session)) StopMonitoring(core, session.id);
         DECISION(kWholeNode, "logs connection {} in as {}", session.id, user);
         core.shared->login_budget.Lock()->OnLoggedIn(session.id);
         std::move(done)(std::nullopt);

@@ -9,6 +9,12 @@
 
 namespace paxosstore::net {
 
+Work Connection::HoldOutput() {
+  Work release = Hold();
+  replies_.HoldPushes();
+  return release;
+}
+
 // All replies from one iteration of the event loop are sent in one write.
 void Connection::ScheduleFlush() {
   if (waiting_writable_) return CloseIfSlow();

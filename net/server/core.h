@@ -22,6 +22,7 @@
 #include "core/runtime/system.h"
 #include "net/server/admission.h"
 #include "net/server/backend.h"
+#include "net/server/command_stats.h"
 #include "net/server/key_walk.h"
 #include "net/server/locked.h"
 #include "net/server/log_limit.h"
@@ -55,6 +56,8 @@ class ServerClient {
   // Delays the replies that are reserved after this call until the returned function is called.
   // That function must be called on the client's event loop.
   virtual Work Hold() = 0;
+  // Like Hold, but also delays the messages that are pushed after this call.
+  virtual Work HoldOutput() = 0;
   // Sends a message that is not a reply to a command.
   virtual void Push(const model::Reply& message) = 0;
   // Closes the connection without waiting for replies.
@@ -98,12 +101,14 @@ inline constexpr size_t kCacheLine = 64;
 // What a connection remembers about a command that is not answered yet.
 struct PendingCommand {
   Instant arrived;
+  CommandCounts* counts = nullptr;
   // The command's name and the beginning of its first key, for the slow log.
   std::string_view name;
   std::string key = {};
   // The size that the command counts towards the admission limits.
   uint64_t bytes = 0;
   uint64_t reply_ticket = 0;
+  uint64_t submission = 0;  // Command::submission
 };
 
 struct SharedState;
@@ -122,13 +127,16 @@ struct alignas(kCacheLine) ServerCore {
   Instant started;
   // When the server began its clean shutdown (Server::Drain); nullopt until then.
   std::optional<Instant> draining_since;
+  // Whether open connections are still served during the first part of that shutdown.
+  bool serves_while_draining = false;
   ServerCounters counters;
+  CommandStats command_stats;
   std::unique_ptr<Admission> admission;
   // The connections of this event loop, by client id.
   absl::btree_map<uint64_t, ServerClient*> clients;
   absl::btree_set<uint64_t> monitors;  // ids of the clients that ran MONITOR
-  // The position in the key space at which the next RANDOMKEY starts to read.
-  KeyPosition random_from;
+  // For each database, the position at which the next RANDOMKEY starts to read.
+  absl::btree_map<uint32_t, KeyPosition> random_from;
   // Connections build each request here. It holds the buffers that Backend::Submit gave back.
   Request next_request;
   // The records of answered commands, which are kept for reuse.
@@ -154,11 +162,13 @@ struct SharedState {
 
   // The state of each event loop.
   std::vector<ServerCore> cores;
-  // Exchanges pub/sub messages with the other nodes. Only the first event loop may use it.
+  // Exchanges pub/sub messages with the other nodes. Only the first event loop may use it,
+  // except for Relay::counts.
   std::unique_ptr<Relay> relay;
   std::unique_ptr<Users> users;
   Locked<LoginBudget> login_budget;
   LogLimit failed_logins_log;
+  LogLimit refused_tls_log;
   // Limits the logging of protocol errors of clients that have not logged in.
   LogLimit unauthenticated_log;
   std::atomic<size_t> monitors = 0;

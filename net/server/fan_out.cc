@@ -40,12 +40,12 @@ struct Part {
 };
 
 // Splits a command into one part per object, in the order in which the objects first occur.
-std::vector<Part> Split(const Command& command) {
+std::vector<Part> Split(const NodeFacts& node, uint32_t database, const Command& command) {
   std::vector<Part> parts;
   absl::flat_hash_map<std::string, size_t> index;  // looked up, never iterated
   const size_t step = static_cast<size_t>(command.spec->key_step);
   for (size_t i = 0; i < command.KeyCount(); ++i) {
-    const std::string object(ObjectOfKey(command.Key(i)));
+    const std::string object(node.ObjectOf(database, command.Key(i)));
     const auto [found, is_new] = index.try_emplace(object, parts.size());
     if (is_new) parts.push_back({object, {}, {command.spec, {}}});
     Part& part = parts[found->second];
@@ -127,10 +127,12 @@ Reply Join::Whole() {
 
 bool CanFanOut(const Command& command) { return MergeOf(command.spec->name) != Merge::kNone; }
 
-void FanOut(Backend& backend, const Command& command, uint64_t connection, Answer answer) {
+void FanOut(const ServerCore& core, const Session& session, const Command& command, Answer answer) {
+  Backend& backend = *core.backend;
+  const uint64_t connection = session.id;
   if (command.args.size() % static_cast<size_t>(command.spec->key_step) != 0)
     return std::move(answer)(model::WrongArityError(command.spec->name));
-  std::vector<Part> parts = Split(command);
+  std::vector<Part> parts = Split(core.node, session.database, command);
   auto join = std::make_shared<Join>();
   join->merge = MergeOf(command.spec->name);
   join->answer = std::move(answer);

@@ -17,9 +17,9 @@ bool CanFanOut(const model::Command& command);
 
 // Splits the multi-key `command` into one request per object, submits them, and passes the merged
 // reply to `answer`: a sum, the values in key order, or OK. If a part fails, the error says how
-// much may have been done. `connection` is the id of the client's connection. REQUIRES:
-// CanFanOut(command).
-void FanOut(Backend& backend, const model::Command& command, uint64_t connection, Answer answer);
+// much may have been done. REQUIRES: CanFanOut(command).
+void FanOut(const ServerCore& core, const Session& session, const model::Command& command,
+            Answer answer);
 
 }  // namespace paxosstore::net
 

@@ -10,6 +10,7 @@ namespace {
 
 ServerFigures FiguresOf(const ServerCore& core) {
   ServerFigures figures{core.counters, core.clients.size()};
+  figures.calls = core.command_stats.Totals();
   for (const auto& [id, client] : core.clients) {
     figures.in_flight += client->in_flight();
     if (client->session().waits.has_value()) ++figures.waiting;
@@ -37,6 +38,7 @@ ServerFigures SumOfLoops(const std::vector<ServerFigures>& parts) {
   for (const ServerFigures& part : parts) {
     for (const auto counter : kAll) sum.counters.*counter += part.counters.*counter;
     sum.clients += part.clients;
+    sum.calls.Add(part.calls);
     sum.waiting += part.waiting;
     sum.in_flight += part.in_flight;
   }

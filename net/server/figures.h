@@ -16,6 +16,7 @@ struct ServerFigures {
   size_t waiting = 0;
   // The number of commands that have started but are not answered yet.
   size_t in_flight = 0;
+  CommandTotals calls = {};
 };
 
 // Receives the statistics of the server and of the shards.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/decision.h"
+#include "core/cluster/declared_objects.h"
 #include "core/model/command.h"
 #include "net/server/object_walk.h"
 #include "net/server/submit_all.h"
@@ -19,6 +20,7 @@ constexpr uint32_t kObjectsOfFlushPage = 512;
 struct Flush : std::enable_shared_from_this<Flush> {
   Backend* backend;
   ResultFn done;
+  bool only_database_zero = false;
   uint32_t shard = 0;
   ObjectWalk walk;
   ObjectPage page = {};
@@ -39,6 +41,7 @@ struct Flush : std::enable_shared_from_this<Flush> {
       failure = {Outcome::kRefused, {}, EntryId(), page.refused};
       return End();
     }
+    if (only_database_zero) KeepDatabaseZero(page.objects);
     DECISION(kWholeNode, "clears the objects {} of shard {} (last page: {})", page.objects, shard,
              page.finished);
     open = page.objects.size();
@@ -77,6 +80,18 @@ struct Flush : std::enable_shared_from_this<Flush> {
 
 void ClearAllObjects(Backend& backend, ResultFn done) {
   std::make_shared<Flush>(&backend, std::move(done))->NextPage();
+}
+
+void ClearDatabase(Backend& backend, uint32_t database, ResultFn done) {
+  if (database == 0) {
+    const auto flush = std::make_shared<Flush>(&backend, std::move(done));
+    flush->only_database_zero = true;
+    return flush->NextPage();
+  }
+  Request request;
+  request.object = ObjectOfDatabase(database);
+  request.commands.push_back(model::ClearObject(request.object));
+  backend.Submit(std::move(request), std::move(done));
 }
 
 }  // namespace paxosstore::net

@@ -11,6 +11,8 @@ namespace paxosstore::net {
 // was cleared, and kUnknown that some keys may not have been cleared. `backend` must stay alive
 // until `done` runs.
 void ClearAllObjects(Backend& backend, ResultFn done);
+// Deletes the keys of one database in the same way.
+void ClearDatabase(Backend& backend, uint32_t database, ResultFn done);
 
 }  // namespace paxosstore::net
 

@@ -1,5 +1,6 @@
 #include "net/server/inbox.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "core/base/codec.h"
@@ -41,7 +42,10 @@ Inbox::Received Inbox::Receive(const RelaySegment& segment) {
     const std::string_view channel = in.Bytes();
     const std::string_view message = in.Bytes();
     if (!in.ok()) break;
-    received.publications.push_back({std::string(channel), std::string(message)});
+    const bool is_sharded =
+        std::ranges::binary_search(segment.shard_ends, next_ - in.rest().size());
+    const auto kind = is_sharded ? SubscriptionKind::kShardChannel : SubscriptionKind::kChannel;
+    received.publications.push_back({kind, std::string(channel), std::string(message)});
   }
   if (rest.size() < partial_.size()) std::string(rest).swap(partial_);
   DECISION_IF(received.gap || !segment.bytes.empty(), kWholeNode,

@@ -15,6 +15,7 @@ namespace paxosstore::net {
 class Inbox {
  public:
   struct Publication {
+    SubscriptionKind kind;
     std::string channel;
     std::string message;
   };

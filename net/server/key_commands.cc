@@ -53,38 +53,41 @@ struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
 struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
   ServerCore* core;
   Answer answer;
+  uint32_t database = 0;
   int ends = 0;
 
   void Continue() {
     constexpr uint32_t kObjects = 16;
-    ReadKeys(*core->backend, core->random_from, kObjects,
-             [self = shared_from_this()](KeyPage page) {
-               if (page.error.has_value()) return std::move(self->answer)(*std::move(page.error));
-               if (!page.next.has_value()) ++self->ends;
-               self->core->random_from = std::move(page.next).value_or(KeyPosition());
-               if (!page.keys.empty()) {
-                 const uint64_t pick = self->core->random->Below(Draw::kClient, page.keys.size());
-                 return std::move(self->answer)(Reply::Bulk(std::move(page.keys[pick].name)));
-               }
-               // Give up only when the walk reaches the end for the second time, because the first
-               // pass may have begun after the last key.
-               if (self->ends == 2) return std::move(self->answer)(Reply::Null());
-               self->Continue();
-             });
+    const KeyPosition& from =
+        core->random_from.try_emplace(database, StartOfDatabase(database)).first->second;
+    ReadKeys(*core->backend, from, kObjects, [self = shared_from_this()](KeyPage page) {
+      if (page.error.has_value()) return std::move(self->answer)(*std::move(page.error));
+      if (!page.next.has_value()) ++self->ends;
+      self->core->random_from[self->database] =
+          std::move(page.next).value_or(StartOfDatabase(self->database));
+      if (!page.keys.empty()) {
+        const uint64_t pick = self->core->random->Below(Draw::kClient, page.keys.size());
+        return std::move(self->answer)(Reply::Bulk(std::move(page.keys[pick].name)));
+      }
+      // Give up only when the walk reaches the end for the second time, because the first
+      // pass may have begun after the last key.
+      if (self->ends == 2) return std::move(self->answer)(Reply::Null());
+      self->Continue();
+    });
   }
 };
 
 // One call of HSCAN reads the whole hash in pieces, and replies with one page of its fields.
 struct FieldScan : std::enable_shared_from_this<FieldScan> {
   Backend* backend;
-  std::string key;
+  std::string object, key;
   std::string pattern;
   std::optional<PageSelector> selector;
   Answer answer;
 
   void ReadFrom(std::string field) {
     Request request;
-    request.object = ObjectOfKey(key);
+    request.object = object;
     request.commands.push_back(model::FieldsFrom(key, std::move(field)));
     backend->Submit(std::move(request),
                     [self = shared_from_this()](Result result) { self->Take(std::move(result)); });
@@ -126,6 +129,7 @@ OptionalReply RandomKey(ServerCall& call) {
   if (!call.core.backend->QuorumReachable()) return ClusterDownError();
   auto picker = std::make_shared<KeyPicker>();
   picker->core = &call.core;
+  picker->database = call.client.session().database;
   picker->answer = call.client.Defer();
   picker->Continue();
   return std::nullopt;
@@ -137,7 +141,7 @@ OptionalReply Keys(ServerCall& call) {
   collector->backend = call.core.backend;
   collector->pattern = call.argv[1];
   collector->answer = call.client.Defer();
-  collector->Continue({});
+  collector->Continue(StartOfDatabase(call.client.session().database));
   return std::nullopt;
 }
 
@@ -174,7 +178,7 @@ OptionalReply Scan(ServerCall& call) {
     if (PLANTED_BUG(kUnknownCursorRestarts) && cursor != 0) cursor ^= owner;
     std::move(answer)(model::CursorReply(cursor, std::move(found)));
   };
-  ScanKeys(backend, *from, count, std::move(reply));
+  ScanKeys(backend, call.client.session().database, *from, count, std::move(reply));
   return std::nullopt;
 }
 
@@ -184,9 +188,10 @@ OptionalReply HashScan(ServerCall& call) {
   std::optional<Reply> error;
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 3, error);
   if (error.has_value()) return error;
-  if (!call.core.backend->QuorumReachable(ObjectOfKey(call.argv[1]))) return ClusterDownError();
+  if (!call.core.backend->QuorumReachable(call.ObjectOf(call.argv[1]))) return ClusterDownError();
   auto scan = std::make_shared<FieldScan>();
   scan->backend = call.core.backend;
+  scan->object = call.ObjectOf(call.argv[1]);
   scan->key = call.argv[1];
   scan->pattern = options.pattern.value_or("*");
   scan->selector.emplace(PageSelector::Options{PlaceOfField, *from, options.count});

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "core/base/decision.h"
-#include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
+#include "core/cluster/declared_objects.h"
 #include "net/server/outcome.h"
 #include "net/server/page_selector.h"
 
@@ -78,9 +78,8 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
     if (!read.next.has_value()) return std::move(done)(std::move(page));
     // One object has too many keys for one read. The page ends at its place.
     const uint32_t place = PlaceOfObject(read.next->object);
-    std::erase_if(page.keys, [place](const KeyPage::Key& key) {
-      return PlaceOfObject(ObjectOfKey(key.name)) == place;
-    });
+    std::erase_if(page.keys,
+                  [place](const KeyPage::Key& key) { return key.object_place == place; });
     SelectKeysAt(place, 0);
   }
 
@@ -105,7 +104,7 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
       if (read.error.has_value()) return self->Fail(*std::move(read.error));
       for (KeyPage::Key& key : read.keys)
         self->selector->Offer(std::move(key.name), std::move(key.type));
-      if (read.next->key.has_value()) return self->OfferKeys(*read.next);
+      if (read.next.has_value() && read.next->key.has_value()) return self->OfferKeys(*read.next);
       self->OfferNextObject();
     });
   }
@@ -140,13 +139,26 @@ void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32
   backend.ListObjects(shard, from, count, std::move(listed));
 }
 
-void ScanKeys(Backend& backend, ScanPosition from, uint32_t count, ScanPageFn done) {
+void ScanKeys(Backend& backend, uint32_t database, ScanPosition from, uint32_t count,
+              ScanPageFn done) {
   const auto scan = std::make_shared<KeyScan>();
   scan->backend = &backend;
   scan->from = from;
   scan->done = std::move(done);
-  ListObjectsByPlace(backend, from.shard, {from.object_place}, count,
-                     [scan](ObjectPage listed) { scan->OnListed(std::move(listed)); });
+  if (database != 0) {
+    // The database is scanned as if it were the only object of the last shard.
+    const std::string& object = ObjectOfDatabase(database);
+    ObjectPage only;
+    if (from.object_place <= PlaceOfObject(object)) only.objects = {object};
+    only.next_place = kObjectPlaces;
+    only.finished = true;
+    scan->from.shard = backend.shards() - 1;
+    return scan->OnListed(std::move(only));
+  }
+  ListObjectsByPlace(backend, from.shard, {from.object_place}, count, [scan](ObjectPage listed) {
+    KeepDatabaseZero(listed.objects);
+    scan->OnListed(std::move(listed));
+  });
 }
 
 }  // namespace paxosstore::net

@@ -37,7 +37,8 @@ using ScanPageFn = absl::AnyInvocable<void(ScanPage) &&>;
 // Reads one page of SCAN, the keys of about `count` objects starting at `from`, and passes it to
 // `done`. An object with many keys takes several calls (page_selector.h). `backend` must stay alive
 // until `done` runs.
-void ScanKeys(Backend& backend, ScanPosition from, uint32_t count, ScanPageFn done);
+void ScanKeys(Backend& backend, uint32_t database, ScanPosition from, uint32_t count,
+              ScanPageFn done);
 
 }  // namespace paxosstore::net
 

@@ -5,6 +5,8 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/place.h"
+#include "core/cluster/declared_objects.h"
 #include "core/model/command.h"
 #include "net/server/outcome.h"
 #include "net/server/submit_all.h"
@@ -29,12 +31,13 @@ struct KeyJoin {
   void Take(Part& part, Result result) {
     if (result.outcome == Outcome::kOk) {
       std::vector<model::Reply>& items = result.replies.at(0).items;
+      const uint32_t place = PlaceOfObject(part.object);
       for (size_t i = 0; i < items.size(); i += 2) {
         if (part.keys.size() == kKeysOfObject || i + 1 == items.size()) {
           part.rest = std::move(items[i].text);
           break;
         }
-        part.keys.push_back({std::move(items[i].text), std::move(items[i + 1].text)});
+        part.keys.push_back({std::move(items[i].text), std::move(items[i + 1].text), place});
       }
     } else {
       page.error = OutcomeError(result, backend->QuorumReachable());
@@ -71,12 +74,16 @@ void ReadObjects(std::shared_ptr<KeyJoin> join, std::vector<std::string> objects
 
 }  // namespace
 
+KeyPosition StartOfDatabase(uint32_t database) {
+  return database == 0 ? KeyPosition() : KeyPosition{0, ObjectOfDatabase(database), ""};
+}
+
 void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPageFn done,
               ObjectWalk* walk) {
   const uint32_t shard = from.shard;
   auto join = std::make_shared<KeyJoin>(KeyJoin{&backend, shard, std::move(done), {}});
   if (from.key.has_value()) {
-    join->page.next = KeyPosition{shard, from.object};
+    if (DatabaseOfObject(from.object) == 0) join->page.next = KeyPosition{shard, from.object};
     return ReadObjects(std::move(join), {from.object}, *from.key);
   }
   auto read = [join, shard](ObjectPage page) {
@@ -90,6 +97,7 @@ void ReadKeys(Backend& backend, const KeyPosition& from, uint32_t objects, KeyPa
     } else if (shard + 1 < join->backend->shards()) {
       join->page.next = KeyPosition{shard + 1, ""};
     }
+    KeepDatabaseZero(page.objects);
     ReadObjects(join, std::move(page.objects), "");
   };
   if (walk != nullptr) return walk->List(backend, shard, from.object, objects, std::move(read));

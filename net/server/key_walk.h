@@ -25,11 +25,15 @@ struct KeyPosition {
   std::optional<std::string> key = {};  // the first key to read in `object`
 };
 
+// Returns the position of the first key of `database`. An iteration stays within its database.
+KeyPosition StartOfDatabase(uint32_t database);
+
 struct KeyPage {
   struct Key {
     std::string name;
     // The key's data type, as the command TYPE reports it.
     std::string type;
+    uint32_t object_place = 0;  // the place of the key's object (core/base/place.h)
   };
   std::vector<Key> keys;
   // The position of the next page; nullopt if this is the last page.

@@ -9,6 +9,7 @@
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
 #include "net/server/core.h"
+#include "net/server/script_messages.h"
 
 namespace paxosstore::net {
 namespace {
@@ -24,15 +25,33 @@ int64_t NextKeylessTimeUs(ServerCore& core) {
 
 }  // namespace
 
+void BindScriptToDatabase(const ServerCore& core, uint32_t database,
+                          std::vector<std::string>& argv) {
+  if (argv.size() < 3 || argv[2] != "0") return;
+  const model::CommandSpec* const spec = model::FindCommand(argv[0]);
+  if (spec == nullptr || spec->group != model::CommandGroup::kScripting ||
+      !core.node.declarations.routing.Uses(ObjectOfDatabase(database)))
+    return;
+  argv[2].assign(1, '1');
+  argv.emplace(argv.begin() + 3, model::kPlaceholderKey);
+}
+
 std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std::string>& argv,
                                                model::Command& command) {
   const bool no_keys = argv.size() > 2 && std::string_view(argv[2]) == "0";
   const model::CommandSpec* const spec = no_keys ? model::FindCommand(argv[0]) : nullptr;
   if (spec == nullptr || spec->group != model::CommandGroup::kScripting) {
     std::optional<model::Reply> error = model::ParseCommandInto(argv, command);
-    if (error.has_value()) argv.clear();  // The arguments may be large.
+    if (error.has_value() && error->kind == model::Reply::Kind::kError)
+      core.command_stats.CountRejected(argv[0]);
+    if (error.has_value()) {
+      argv.clear();  // The arguments may be large.
+    } else if (command.spec->group == model::CommandGroup::kScripting) {
+      command.submission = NewSubmission(core);
+    }
     return error;
   }
+  ++core.command_stats.Of(*spec).calls;
   argv.erase(argv.begin());
   const int64_t time_us =
       MUTATE(kKeylessTimeRepeats, NextKeylessTimeUs(core), core.system->UnixMicroseconds());
@@ -41,7 +60,10 @@ std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std
   state.head.script_time_us = time_us - 1;  // TIME returns the next microsecond
   const uint64_t seed = MUTATE(kKeylessSeedRepeats, core.random->Next(Draw::kClient), 0);
   DECISION(kWholeNode, "runs a script without keys at time {} us, with seed {}", time_us, seed);
-  return model::Evaluate({spec, std::move(argv), seed}, state).reply;
+  model::Reply reply =
+      model::Evaluate({spec, std::move(argv), seed, /*submission=*/1}, state).reply;
+  if (!model::HasMessages(reply)) model::DetachMessages(reply);
+  return reply;
 }
 
 }  // namespace paxosstore::net

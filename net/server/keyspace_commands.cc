@@ -11,11 +11,43 @@ namespace paxosstore::net {
 
 using model::Reply;
 
+namespace {
+
+// Answers with `sum` plus `sign` times the number of keys in `objects`, but at least with 0.
+void AddSizes(Backend* backend, std::vector<std::string> objects, int64_t sum, int sign,
+              Answer answer) {
+  if (objects.empty()) return std::move(answer)(Reply::Integer(std::max<int64_t>(sum, 0)));
+  Request request;
+  request.object = std::move(objects.back());
+  objects.pop_back();
+  request.commands.push_back(model::CountKeysOf(request.object));
+  backend->Submit(std::move(request), [=, answer = std::move(answer)](Result result) mutable {
+    if (result.outcome != Outcome::kOk)
+      return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
+    AddSizes(backend, std::move(objects), sum + sign * result.replies.at(0).integer, sign,
+             std::move(answer));
+  });
+}
+
+}  // namespace
+
+// Database 0 has those keys of the cluster that are in no other database.
 OptionalReply DbSize(ServerCall& call) {
-  call.core.backend->CountKeys(
-      [answer = call.client.Defer()](std::optional<uint64_t> keys) mutable {
-        std::move(answer)(keys.has_value() ? Reply::Integer(static_cast<int64_t>(*keys))
-                                           : ClusterDownError());
+  Backend* const backend = call.core.backend;
+  const uint32_t database = call.client.session().database;
+  std::vector<std::string> objects;
+  for (const std::string& object : call.core.node.declarations.agreed.names()) {
+    const uint32_t its = DatabaseOfObject(object);
+    if (database == 0 ? its != 0 : its == database) objects.push_back(object);
+  }
+  if (database != 0) {
+    AddSizes(backend, std::move(objects), 0, +1, call.client.Defer());
+    return std::nullopt;
+  }
+  backend->CountKeys(
+      [backend, objects, answer = call.client.Defer()](std::optional<uint64_t> keys) mutable {
+        if (!keys.has_value()) return std::move(answer)(ClusterDownError());
+        AddSizes(backend, std::move(objects), static_cast<int64_t>(*keys), -1, std::move(answer));
       });
   return std::nullopt;
 }
@@ -27,11 +59,16 @@ OptionalReply FlushAll(ServerCall& call) {
   if (argv.size() > 1 && !has_mode) return model::SyntaxError();
   Backend* backend = call.core.backend;
   if (!backend->QuorumReachable()) return ClusterDownError();
-  ClearAllObjects(*backend, [answer = call.client.Defer(), backend](Result result) mutable {
+  ResultFn done = [answer = call.client.Defer(), backend](Result result) mutable {
     std::move(answer)(result.outcome == Outcome::kOk
                           ? Reply::Ok()
                           : OutcomeError(result, backend->QuorumReachable()));
-  });
+  };
+  if (SameWord(argv[0], "flushdb")) {
+    ClearDatabase(*backend, call.client.session().database, std::move(done));
+  } else {
+    ClearAllObjects(*backend, std::move(done));
+  }
   return std::nullopt;
 }
 

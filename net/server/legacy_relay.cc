@@ -29,7 +29,7 @@ void LegacyRelay::Send(const NodeFacts::Peer& peer, const RelaySegment& segment)
   peer_ = peer;
   const Inbox::Received received = inbox_.Receive(segment);
   if (received.gap) hooks_.lost("it was stalled or not connected for too long");
-  for (const auto& [channel, message] : received.publications)
+  for (const auto& [kind, channel, message] : received.publications)
     AppendCommand({"CLUSTER", "DELIVER", channel, message}, waiting_);
   unanswered_ += std::ssize(received.publications);
   received_ = received.ack;

@@ -8,6 +8,8 @@
 
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
+#include "net/server/metrics_text.h"
+#include "net/server/readiness.h"
 
 namespace paxosstore::net {
 namespace {
@@ -18,86 +20,9 @@ constexpr Duration kListenAgainAfter = Milliseconds(100);
 // This port needs no password, so each request is charged to the LoginBudget as this many bytes.
 constexpr size_t kBytesOfExchange = 16 << 10;
 
-class Text {
- public:
-  // Adds one metric: a counter if it accumulates since the start of the node, otherwise a gauge.
-  void Add(const std::string& name, bool since_start, const std::string& help, uint64_t value) {
-    Head(name, since_start ? "counter" : "gauge", help);
-    absl::StrAppendFormat(&text_, "paxosstore_%s %u\n", name, value);
-  }
-  // Adds one metric with a sample for each storage engine.
-  void Add(const Counter<EngineStats>& counter, const BackendSnapshot& snapshot) {
-    const std::string name = absl::StrFormat("engine_%s", counter.name);
-    Head(name, "untyped", "see INFO engines");
-    for (size_t i = 0; i < snapshot.engines.size(); ++i) {
-      absl::StrAppendFormat(&text_, "paxosstore_%s{engine=\"%s\"} %u\n", name,
-                            std::string(ToString(static_cast<storage::EngineKind>(i))),
-                            snapshot.engines[i].*counter.value);
-    }
-  }
-  std::string Take() { return std::move(text_); }
-
- private:
-  void Head(const std::string& name, const char* type, const std::string& help) {
-    absl::StrAppendFormat(&text_, "# HELP paxosstore_%s %s\n# TYPE paxosstore_%s %s\n", name, help,
-                          name, type);
-  }
-  std::string text_;
-};
+constexpr char kHttpOk[] = "200 OK", kHttpUnavailable[] = "503 Service Unavailable";
 
 }  // namespace
-
-std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
-                        const BackendSnapshot& snapshot) {
-  Text text;
-  const auto now = [&](const char* name, const char* help, uint64_t value) {
-    text.Add(name, /*since_start=*/false, help, value);
-  };
-  const auto counted = [&](const char* name, const char* help, uint64_t value) {
-    text.Add(name, /*since_start=*/true, help, value);
-  };
-  now("quorum_reachable", "1 if a quorum is reachable for every key",
-      core.backend->QuorumReachable() ? 1 : 0);
-  now("voters", "lowest number of voting replicas for any key", snapshot.shards.voters);
-  now("peers_up", "lowest number of connected peers for any key", snapshot.peers_up_min);
-  now("disk_full", "1 if the disk is full and commands that add data are refused",
-      snapshot.shards.disk_full ? 1 : 0);
-  now("keys", "keys that this node holds", snapshot.live_keys);
-  now("expiring_keys", "keys on this node that have an expiry time", snapshot.expiring_keys);
-  now("clients", "connected clients", figures.clients);
-  const ServerCounters& server = figures.counters;
-  counted("connections_total", "accepted client connections", server.connections);
-  counted("rejected_connections_total",
-          "client connections refused because of the connection limit",
-          server.connections_rejected);
-  counted("evicted_unauthenticated_clients_total",
-          "unauthenticated connections closed to make room for a new one",
-          server.connections_evicted);
-  counted("failed_logins_total", "logins with a wrong password, or refused without a check",
-          server.failed_logins);
-  counted("commands_total", "commands received from clients", server.commands);
-  counted("refused_commands_total", "commands refused because too many clients were waiting",
-          server.commands_refused);
-  counted("errors_total", "error replies", server.errors);
-  counted("client_bytes_in_total", "bytes from clients", server.bytes_in);
-  counted("client_bytes_out_total", "bytes to clients", server.bytes_out);
-  counted("pubsub_gaps_total", "losses of pub/sub messages between nodes that affected subscribers",
-          server.pubsub_gaps);
-  counted("disconnected_subscribers_total",
-          "subscribers disconnected after lost messages or the loss of the quorum",
-          server.subscribers_disconnected);
-  for (const ShardCounter& counter : kShardCounters) {
-    const bool since_start = counter.group != CounterGroup::kNow;
-    text.Add(std::string(counter.name) + (since_start ? "_total" : ""), since_start, counter.what,
-             snapshot.shards.*counter.value);
-  }
-  for (const auto& counter : kTransportCounters) {
-    text.Add(std::string(counter.name) + "_total", true, "traffic between the nodes",
-             snapshot.transport.*counter.value);
-  }
-  for (const auto& counter : kEngineCounters) text.Add(counter, snapshot);
-  return text.Take();
-}
 
 // Serves one HTTP request and then closes the connection. Only the request line is interpreted.
 class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
@@ -133,13 +58,20 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
     const std::vector<std::string> words = absl::StrSplit(line, ' ');
     if (words.size() != 3 || (words[2] != "HTTP/1.0" && words[2] != "HTTP/1.1")) return Close();
     version_ = words[2];
-    if (words[0] != "GET" || words[1] != "/metrics")
-      return Send("404 Not Found", "GET /metrics has the counters of this node\n");
-    CollectFigures(*core_, [weak = weak_from_this()](const ServerFigures& figures,
-                                                     const BackendSnapshot& snapshot) {
+    const std::string& path = words[1];
+    if (words[0] != "GET" || (path != "/metrics" && path != "/healthz" && path != "/readyz"))
+      return Send("404 Not Found", "this port serves GET /metrics, /healthz and /readyz\n");
+    if (core_->backend == nullptr)
+      return Send(path == "/healthz" ? kHttpOk : kHttpUnavailable, "the node is starting\n");
+    // The figures come from all threads, so no page is served while one of them hangs.
+    CollectFigures(*core_, [weak = weak_from_this(), path](const ServerFigures& figures,
+                                                           const BackendSnapshot& snapshot) {
       const auto self = weak.lock();
       if (self == nullptr || self->closed()) return;
-      self->Send("200 OK", MetricsText(*self->core_, figures, snapshot));
+      if (path == "/metrics")
+        return self->Send(kHttpOk, MetricsText(*self->core_, figures, snapshot));
+      const auto why = path == "/readyz" ? WhyNotReady(*self->core_, snapshot) : std::nullopt;
+      self->Send(why.has_value() ? kHttpUnavailable : kHttpOk, why.value_or("ok") + "\n");
     });
   }
 
@@ -180,6 +112,7 @@ absl::Status MetricsServer::Listen(const std::string& host, uint16_t port) {
   auto listener = loop_->streams().Listen(host, port);
   if (!listener.ok()) return listener.status();
   listener_ = *std::move(listener);
+  Accept();
   return absl::OkStatus();
 }
 

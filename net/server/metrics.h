@@ -1,4 +1,5 @@
-// Exports the node's counters in the Prometheus text format, over HTTP, on a separate port.
+// A small HTTP server on a separate port. It serves /metrics for Prometheus, and /healthz and
+// /readyz for service managers and load balancers.
 #ifndef PAXOSSTORE_NET_SERVER_METRICS_H_
 #define PAXOSSTORE_NET_SERVER_METRICS_H_
 
@@ -10,15 +11,9 @@
 #include "absl/status/status.h"
 #include "core/runtime/event_loop.h"
 #include "net/server/core.h"
-#include "net/server/figures.h"
 
 namespace paxosstore::net {
 
-// Formats the counters of the server and of the shards that the node holds.
-std::string MetricsText(const ServerCore& core, const ServerFigures& figures,
-                        const BackendSnapshot& snapshot);
-
-// A small HTTP server that answers GET /metrics with the node's counters for Prometheus.
 class MetricsServer {
  public:
   // The maximum number of open connections. Accepting one more closes the oldest.
@@ -31,15 +26,11 @@ class MetricsServer {
   MetricsServer(const MetricsServer&) = delete;
   MetricsServer& operator=(const MetricsServer&) = delete;
 
-  // Binds the HTTP port and listens on it. Port 0 selects a free port.
+  // Binds the HTTP port and serves it, even while the node is still starting. Port 0 selects a free
+  // port.
   [[nodiscard]] absl::Status Listen(const std::string& host, uint16_t port);
   // Returns the HTTP port, or 0 if Listen has not opened one.
   uint16_t port() const { return listener_ == nullptr ? 0 : listener_->port(); }
-  // Starts accepting connections; does nothing unless Listen has opened a port. REQUIRES:
-  // ServerCore::backend is set.
-  void Start() {
-    if (listener_ != nullptr) Accept();
-  }
 
  private:
   class Exchange;

@@ -34,14 +34,14 @@ OptionalReply DebugLog(ServerCall& call) {
 
 void NotifyMonitors(ServerCore& core, ServerClient& from, const std::vector<std::string>& argv) {
   // These commands are not shown, because their arguments may contain secrets.
-  constexpr std::string_view kHidden[] = {"auth", "hello", "config", "monitor"};
+  constexpr std::string_view kHidden[] = {"auth", "hello", "config", "acl", "migrate", "monitor"};
   if (std::ranges::any_of(kHidden,
                           [&](std::string_view name) { return SameWord(argv[0], name); })) {
     return;
   }
   const int64_t us = core.system->UnixMicroseconds();
-  std::string line =
-      absl::StrFormat("%d.%06d [0 %s]", us / 1'000'000, us % 1'000'000, from.session().address);
+  std::string line = absl::StrFormat("%d.%06d [%u %s]", us / 1'000'000, us % 1'000'000,
+                                     from.session().database, from.session().address);
   for (const std::string& word : argv) line += " " + ToString(Reply::Bulk(word));
   const auto show = [line = Reply::Simple(std::move(line))](ServerCore& at) {
     const std::vector<uint64_t> monitors(at.monitors.begin(), at.monitors.end());

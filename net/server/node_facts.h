@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "core/cluster/declared_objects.h"
 #include "core/cluster/placement.h"
 
 namespace paxosstore::net {
@@ -19,6 +20,17 @@ struct DataFormats {
   uint32_t newest = 0;  // the newest format that this node can read
   // The nodes that have not yet announced that they can read the data format `newest`.
   std::vector<NodeId> awaited;
+};
+
+// What this node knows of the cluster's declared objects (docs/SINGLE_OBJECTS.md).
+struct DeclarationStatus {
+  DeclaredObjects agreed;
+  // The declarations by which this node chooses the object of a key. They may be ahead of `agreed`.
+  DeclaredObjects routing;
+  std::string state = "agreed";
+  // The nodes for which the change that this node's file requests is waiting.
+  std::vector<NodeId> awaited = {};
+  friend bool operator==(const DeclarationStatus&, const DeclarationStatus&) = default;
 };
 
 struct NodeFacts {
@@ -52,7 +64,12 @@ struct NodeFacts {
   // The configuration of shard 0, which says which nodes hold which slots. It may be empty if the
   // membership has never changed.
   Configuration holders;
+  DeclarationStatus declarations;
 
+  // Returns the name of the object of `key`. It is valid while `key` and `declarations` are.
+  std::string_view ObjectOf(uint32_t database, std::string_view key) const {
+    return declarations.routing.ObjectOf(database, key);
+  }
   // Returns all known nodes: those that hold data (`all`) and those that hold none (`idle`).
   std::vector<Peer> Everybody() const;
   // Returns the address and zone of the node `id`. REQUIRES: the field `all` lists that node.

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "core/cluster/declared_objects.h"
+
 namespace paxosstore::net {
 namespace {
 
@@ -12,6 +14,10 @@ namespace {
 constexpr uint32_t kListedAhead = 8192;
 
 }  // namespace
+
+void KeepDatabaseZero(std::vector<std::string>& objects) {
+  std::erase_if(objects, [](const std::string& object) { return DatabaseOfObject(object) != 0; });
+}
 
 void ObjectWalk::List(Backend& backend, uint32_t shard, std::string after, uint32_t limit,
                       ObjectPageFn done) {

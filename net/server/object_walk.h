@@ -15,6 +15,9 @@
 
 namespace paxosstore::net {
 
+// Removes the objects of all databases but 0 from a listing.
+void KeepDatabaseZero(std::vector<std::string>& objects);
+
 class ObjectWalk {
  public:
   // Lists about `limit` objects of `shard` whose names follow `after`, and passes the page to

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -12,9 +13,18 @@
 
 namespace paxosstore::net {
 
+class NodeTls;
+
+// What a user may do. Each role includes the ones before it (command_rights.h).
+enum class UserRole : uint8_t { kRead, kWrite, kAdmin };
+
 struct User {
   std::string name;
   std::string hash;  // the password's hash in the format of crypt(3): "$y$..."
+  UserRole role = UserRole::kAdmin;
+  // If this is not empty, the user may use only keys and channels that begin with one of these
+  // prefixes. It is empty for an administrator.
+  std::vector<std::string> key_prefixes = {};
 };
 
 struct ServerOptions {
@@ -53,6 +63,10 @@ struct ServerOptions {
   // The accounts that may connect. If the list is not empty, clients have to authenticate with
   // AUTH.
   std::vector<User> users;
+  // The node's certificates; null if it uses TLS neither with clients nor with peers.
+  std::shared_ptr<NodeTls> tls;
+  // If this is true and there are no users, only clients on loopback are served.
+  bool protected_mode = true;
 };
 
 }  // namespace paxosstore::net

@@ -30,7 +30,8 @@ void Outbox::OnAck(NodeId node, const RelayAck& ack, Instant now) {
   peer.owes_since = now;
 }
 
-void Outbox::Append(std::string_view channel, std::string_view message, Instant now) {
+void Outbox::Append(std::string_view channel, std::string_view message, Instant now,
+                    SubscriptionKind kind) {
   for (auto& [node, peer] : peers_) {
     if (peer.acked == end_) peer.owes_since = now;
     peer.must_send |= peer.sent == end_;
@@ -39,7 +40,7 @@ void Outbox::Append(std::string_view channel, std::string_view message, Instant 
   PutBytes(bytes, channel);
   PutBytes(bytes, message);
   const uint64_t offset = std::exchange(end_, end_ + bytes.size());
-  records_.push_back({offset, now, std::move(bytes)});
+  records_.push_back({offset, now, std::move(bytes), kind});
 }
 
 std::optional<RelaySegment> Outbox::Next(NodeId node) {
@@ -64,6 +65,9 @@ std::optional<RelaySegment> Outbox::Next(NodeId node) {
   for (auto record = RecordAt(peer.sent); peer.sent < upto; ++record) {
     segment.bytes.append(record->bytes, peer.sent - record->offset, upto - peer.sent);
     peer.sent = segment.offset + segment.bytes.size();
+    const bool has_ended = peer.sent == record->offset + record->bytes.size();
+    if (has_ended && record->kind == SubscriptionKind::kShardChannel)
+      segment.shard_ends.push_back(peer.sent);
   }
   return segment;
 }

@@ -48,7 +48,8 @@ class Outbox {
   // streams and of unknown nodes.
   void OnAck(NodeId node, const RelayAck& ack, Instant now);
 
-  void Append(std::string_view channel, std::string_view message, Instant now);
+  void Append(std::string_view channel, std::string_view message, Instant now,
+              SubscriptionKind kind = SubscriptionKind::kChannel);
   // Returns the next chunk of the stream of published messages to send to `node`, or nullopt if
   // none may be sent now.
   std::optional<RelaySegment> Next(NodeId node);
@@ -66,6 +67,7 @@ class Outbox {
     uint64_t offset;
     Instant published;
     std::string bytes;
+    SubscriptionKind kind;
   };
   struct Peer {
     // The stream offset up to which the peer has acknowledged; never above `sent`.

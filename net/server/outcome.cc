@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_replace.h"
 #include "core/base/check.h"
+#include "core/forward/stop_notices.h"
 
 namespace paxosstore::net {
 
@@ -18,6 +19,7 @@ Reply OutcomeError(const Result& result, bool quorum_reachable) {
   const std::string reason = absl::StrReplaceAll(result.reason, {{"\r", " "}, {"\n", " "}});
   switch (result.outcome) {
     case Outcome::kRefused:
+      if (result.reason == kShuttingDown) return ShuttingDownError();
       if (result.for_good) return Reply::Error("ERR not done: " + reason);
       return Reply::Error((quorum_reachable ? "OVERLOADED not done: " : "CLUSTERDOWN not done: ") +
                           reason);
@@ -35,12 +37,14 @@ Reply OutcomeError(const Result& result, bool quorum_reachable) {
 
 Reply CrossSlotError() {
   return Reply::Error(
-      "CROSSSLOT Keys in request don't hash to the same slot: give all of them the same {tag}");
+      "CROSSSLOT Keys in request don't hash to the same slot: give all of them the same {tag}, or "
+      "declare their prefix or database in single_objects in the nodes' configuration");
 }
 
 std::optional<Reply> MovedError(const ServerOptions& options, const NodeFacts& node,
                                 std::string_view object) {
-  if (options.forward) return {};
+  // A client cannot compute the slot of a declared object, so a redirection would not help it.
+  if (options.forward || IsDeclaredObject(object)) return {};
   const Placement::Nodes order = node.OrderOf(object);
   if (std::ranges::count(order, node.self) > 0) return {};
   const NodeFacts::Peer& peer = node.Find(order.front());
@@ -54,7 +58,8 @@ Reply OverloadedError() {
 }
 
 Reply ShuttingDownError() {
-  return Reply::Error("OVERLOADED not done: this node is shutting down");
+  // LOADING is the code that client libraries know from a restart of Redis, and retry after.
+  return Reply::Error("LOADING not done: this node is shutting down");
 }
 
 Reply ClusterDownError() {

@@ -14,9 +14,19 @@
 namespace paxosstore::net {
 
 // Whether the session may run this command. Before AUTH, only commands with the flag no_auth are
-// allowed. Other nodes may run only CLUSTER DELIVER.
-bool MayRun(const Session& session, const std::vector<std::string>& argv);
-model::Reply NotAllowedError(const Session& session);
+// allowed. Other nodes may run only CLUSTER DELIVER, and a client that protected mode excludes
+// may run nothing. Roles and key prefixes are checked later (user_limits.h).
+bool MayRun(const ServerCore& core, const Session& session, const std::vector<std::string>& argv);
+// Returns the error for a command that MayRun has refused. If the reason is protected mode, it also
+// marks the session for closing.
+model::Reply RefuseCommand(ServerCore& core, Session& session);
+
+// Returns whether a client at the numeric `address` is served without a login.
+bool IsTrusted(const ServerOptions& options, const std::string& address);
+// Logs a warning if the node has no users although other machines can reach it at `host`.
+void WarnIfWithoutPassword(const ServerCore& core, const std::string& host);
+// Gives the session the name and the rights of the user `name`. An empty name logs it out.
+void SetUser(const ServerCore& core, Session& session, const std::string& name);
 
 // Returns the session's request size limits. They are small before AUTH, so that an unauthenticated
 // client cannot make the node use much memory.

@@ -8,6 +8,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "net/server/count_sync.h"
 #include "net/server/legacy_relay.h"
 #include "net/server/loops.h"
 #include "net/server/subscribers.h"
@@ -21,7 +22,12 @@ constexpr Duration kCheckOutboxEvery = Milliseconds(50);
 
 }  // namespace
 
-Relay::Relay(ServerCore* first) : core_(*first), outbox_(first->random->Next(Draw::kKnob) | 1) {}
+Relay::Relay(ServerCore* first)
+    : core_(*first),
+      outbox_(first->random->Next(Draw::kKnob) | 1),
+      counts_(std::make_unique<CountSync>(first, [this](NodeId node, const RelayMessage& message) {
+        network_->SendRelay(node, message);
+      })) {}
 
 Relay::~Relay() {
   core_.executor->Cancel(timer_);
@@ -33,9 +39,13 @@ void Relay::Attach(TcpNetwork* network) {
   const auto connected = [this](NodeId node, uint16_t protocol) { OnConnected(node, protocol); };
   const auto received = [this](NodeId node, const RelayMessage& message) {
     if (const auto* ack = std::get_if<RelayAck>(&message)) return OnAck(node, *ack);
+    if (const auto* ack = std::get_if<CountAck>(&message)) return counts_->OnAck(node, *ack);
+    if (const auto* update = std::get_if<CountUpdate>(&message))
+      return counts_->OnUpdate(node, *update);
     OnSegment(node, std::get<RelaySegment>(message));
   };
-  network_->SetRelayHandlers({connected, received});
+  const auto disconnected = [this](NodeId node) { counts_->OnDisconnected(node); };
+  network_->SetRelayHandlers({connected, received, disconnected});
   FollowNodes();
 }
 
@@ -50,11 +60,11 @@ void Relay::FollowNodes() {
   ScheduleFlush();
 }
 
-void Relay::Send(std::string_view channel, std::string_view message) {
+void Relay::Send(SubscriptionKind kind, std::string_view channel, std::string_view message) {
   if (peers_.empty()) return;
   if (PLANTED_BUG(kBurstDropped) && outbox_.Lag(core_.clock->Now()) > Outbox::kWindowBytes) return;
   DECISION(kWholeNode, "relays {} on channel {} to {} nodes", message, channel, peers_.size());
-  outbox_.Append(channel, message, core_.clock->Now());
+  outbox_.Append(channel, message, core_.clock->Now(), kind);
   ScheduleFlush();
 }
 
@@ -66,6 +76,7 @@ void Relay::AwaitLag(uint64_t bytes, Work go_on) {
 }
 
 bool Relay::IsCaughtUp() const {
+  if (!counts_->remote().Lock()->HasAllCopies()) return false;
   return std::ranges::all_of(peers_, [this](const auto& peer) {
     return peer.second.inbox.caught_up() || !network_->Connected(peer.first);
   });
@@ -86,6 +97,7 @@ void Relay::OnConnected(NodeId node, uint16_t protocol) {
   }
   DECISION(kWholeNode, "relays to node {} over its {} port: it speaks protocol {}", node,
            peer.legacy == nullptr ? "peer" : "client", protocol);
+  if (protocol >= kProtocolOfCounts) counts_->OnConnected(node);
   outbox_.OnConnected(node, core_.clock->Now());
   ScheduleFlush();
 }
@@ -109,7 +121,8 @@ void Relay::OnSegment(NodeId node, const RelaySegment& segment) {
       std::make_shared<const Inbox::Received>(peers_[node].inbox.Receive(segment));
   const auto deliver = [received](ServerCore& core) {
     const size_t disconnected = received->gap ? DisconnectSubscribers(core) : 0;
-    for (const auto& [channel, message] : received->publications) Deliver(core, channel, message);
+    for (const auto& [kind, channel, message] : received->publications)
+      Deliver(core, kind, channel, message);
     return disconnected;
   };
   AskAllLoops(core_, deliver, [this, node, ack = received->ack](const std::vector<size_t>& counts) {

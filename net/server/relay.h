@@ -24,6 +24,7 @@
 
 namespace paxosstore::net {
 
+class CountSync;
 class LegacyRelay;
 class TcpNetwork;
 struct ServerCore;
@@ -49,7 +50,7 @@ class Relay {
 
   // Queues a published message for all other nodes. Never blocks and never refuses, so the caller
   // must throttle the publisher while IsCongested returns true.
-  void Send(std::string_view channel, std::string_view message);
+  void Send(SubscriptionKind kind, std::string_view channel, std::string_view message);
   bool IsCongested() const;
   // Runs `go_on`, possibly inside the call, once no responsive peer has more than `bytes` of
   // unacknowledged pub/sub data.
@@ -58,7 +59,10 @@ class Relay {
   // arrived. A starting node waits for this, so that its first subscribers get no old messages and
   // are not disconnected for an earlier loss. Always false while a connected peer runs an older
   // version, which needs up to a second to reconnect.
+  // The subscriber counts of these peers must have arrived too.
   bool IsCaughtUp() const;
+  // Returns the part of the relay that exchanges subscriber counts. Any loop may call this.
+  CountSync& counts() { return *counts_; }
 
  private:
   struct Peer {
@@ -87,6 +91,7 @@ class Relay {
   ServerCore& core_;
   TcpNetwork* network_ = nullptr;
   Outbox outbox_;
+  const std::unique_ptr<CountSync> counts_;
   std::map<NodeId, Peer> peers_;
   std::vector<Waiter> waiters_;
   TimerId timer_;

@@ -67,11 +67,10 @@ void ReplyQueue::Write(std::string& out) {
 }
 
 void ReplyQueue::Push(std::string message, std::string& out) {
-  Slot* last = nullptr;
-  for (Slot& slot : slots_) {
-    if (!slot.ready) break;
-    last = &slot;
-  }
+  size_t before = 0;
+  while (before < slots_.size() && slots_[before].ready) ++before;
+  if (pushes_from_ > first_ + before) before = pushes_from_ - first_;
+  Slot* const last = before == 0 ? nullptr : &slots_[before - 1];
   if (last != nullptr) ready_bytes_ += message.size();
   (last == nullptr ? out : last->bytes) += message;
 }

@@ -29,6 +29,9 @@ class ReplyQueue {
   void Write(std::string& out);
   // Adds a message that is not a reply to a command. It follows all replies that can be sent now.
   void Push(std::string message, std::string& out);
+  // Makes all later messages of Push follow the slot that was reserved last, even while that slot
+  // is not ready. REQUIRES: the slot is silent.
+  void HoldPushes() { pushes_from_ = next_; }
   // The number of reserved slots whose replies have not been appended yet.
   size_t size() const { return next_ - first_; }
   // The approximate size of the replies and messages that are ready but not appended yet.
@@ -52,6 +55,7 @@ class ReplyQueue {
   std::deque<Slot> slots_;
   Ticket first_ = 0;  // the ticket of slots_.front()
   Ticket next_ = 0;
+  Ticket pushes_from_ = 0;  // Pushed messages follow all slots before this ticket.
   size_t ready_bytes_ = 0;
 };
 

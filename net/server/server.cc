@@ -10,7 +10,9 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "net/server/connection.h"
+#include "net/server/permissions.h"
 #include "net/server/subscribers.h"
+#include "net/tls/node_tls.h"
 
 namespace paxosstore::net {
 
@@ -33,8 +35,22 @@ void CloseConnections(ServerCore& core) {
   for (const auto& connection : ConnectionsOf(core)) connection->CloseFlushed();
 }
 
+// Puts TLS over a client's connection, if the node offers it. The handshake counts as part of the
+// login, so the limits on clients and on unauthenticated connections apply to it.
+std::unique_ptr<Stream> WithClientTls(ServerCore& core, std::unique_ptr<Stream> stream) {
+  NodeTls* const tls = core.options.tls.get();
+  if (tls == nullptr || tls->settings().clients == TlsMode::kOff) return stream;
+  const auto report = [&core, client = stream->remote()](const std::string& reason) {
+    if (const uint64_t count = core.shared->refused_tls_log.Count(core.clock->Now())) {
+      core.log->warn("client {}: no TLS session: {} ({} since the last such message)",
+                     ToString(client), reason, count);
+    }
+  };
+  return tls->AcceptClient(std::move(stream), core.executor, report);
+}
+
 void StartConnection(ServerCore& core, uint64_t id, std::unique_ptr<Stream> stream) {
-  Connection::Ptr(new Connection(std::move(stream), &core, id))->Start();
+  Connection::Ptr(new Connection(WithClientTls(core, std::move(stream)), &core, id))->Start();
 }
 
 // Moves an accepted connection from the calling loop to the loop of `core`, and starts it there.
@@ -65,6 +81,7 @@ Server::Server(System* system, const std::vector<EventLoop*>& loops,
     core.random = system->NewRandom();
     core.log = log;
     core.started = now;
+    core.command_stats.SampleRate(0, now);
     core.admission = std::make_unique<Admission>(loops[i], &core.options, &shared_.busy_loops);
     core.shared = &shared_;
     core.thread = i;
@@ -91,6 +108,7 @@ absl::Status Server::Listen(const std::string& host, uint16_t port) {
   auto listener = first_.executor->streams().Listen(host, port);
   if (!listener.ok()) return listener.status();
   listener_ = *std::move(listener);
+  WarnIfWithoutPassword(first_, host);
   OnEachLoop([bound = listener_->port()](ServerCore& core) { core.node.port = bound; });
   return absl::OkStatus();
 }
@@ -102,7 +120,6 @@ void Server::Start(const std::vector<Backend*>& backends, Incarnation incarnatio
     core.node.incarnation = incarnation;
   });
   Accept();
-  metrics_.Start();
   ScheduleTick();
 }
 
@@ -132,6 +149,18 @@ void Server::SetTwins(std::vector<std::string> twins) {
 
 void Server::SetDataFormats(DataFormats formats) {
   OnEachLoop([formats](ServerCore& core) { core.node.data_formats = formats; });
+}
+
+void Server::SetDeclarations(const DeclarationStatus& status) {
+  OnEachLoop([status](ServerCore& core) {
+    const DeclarationStatus before = std::exchange(core.node.declarations, status);
+    if (before.agreed == status.agreed) return;
+    for (const auto& [id, client] : core.clients) {
+      const std::optional<Session::Waits>& waits = client->session().waits;
+      if (waits.has_value() && !status.agreed.Uses(waits->object))
+        core.backend->StopWaiting(waits->object, waits->number, /*with_error=*/true);
+    }
+  });
 }
 
 Duration Server::AcceptDelay() {
@@ -187,7 +216,7 @@ void Server::OnAccept(std::unique_ptr<Stream> stream) {
   if (has_room) {
     ++first_.counters.connections;
     ++least->sockets;
-    if (shared_.users->needed()) {
+    if (!IsTrusted(first_.options, stream->remote().address)) {
       const LoginBudget::Holder holder{next_client_id_, least->thread};
       const auto displaced = shared_.login_budget.Lock()->Enter(holder, first_.clock->Now());
       Evict(displaced);
@@ -224,18 +253,22 @@ void Server::ScheduleTick() {
   tick_ = first_.executor->After(kTickEvery, [this] {
     OnEachLoop([](ServerCore& core) {
       for (const auto& connection : ConnectionsOf(core)) connection->CheckIdle();
+      core.command_stats.SampleRate(core.counters.commands, core.clock->Now());
       CheckSubscribers(core);
     });
     ScheduleTick();
   });
 }
 
-void Server::Drain(Work drained) {
+void Server::Drain(bool keeps_serving, Work drained) {
   DECISION(kWholeNode, "stops accepting clients, and drains its connections");
   first_.executor->Cancel(retry_);
   first_.executor->Cancel(tick_);
-  OnEachLoop([now = first_.clock->Now()](ServerCore& core) { core.draining_since = now; });
-  // Clients in the listen queue get a refusal instead of a reset.
+  OnEachLoop([now = first_.clock->Now(), keeps_serving](ServerCore& core) {
+    core.draining_since = now;
+    core.serves_while_draining = keeps_serving;
+  });
+  // Clients in the listen queue get replies instead of a reset.
   if (first_.backend != nullptr && listener_ != nullptr) AcceptWaiting();
   listener_.reset();
   CheckDrained(std::move(drained));

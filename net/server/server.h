@@ -49,11 +49,14 @@ class Server {
   // Sets the reported node ids that two processes use at once, in the form of NodeFacts::twins.
   void SetTwins(std::vector<std::string> twins);
   void SetDataFormats(DataFormats formats);
+  // Also ends the blocking commands that wait at an object to which their keys no longer belong.
+  void SetDeclarations(const DeclarationStatus& status);
 
-  // Stops accepting clients and refuses all new commands. Commands in flight are finished, and each
+  // Stops accepting clients. If `keeps_serving` is true, open connections are served for a short
+  // time, and otherwise their new commands are refused. Commands in flight are finished, and each
   // connection is closed when its client has received all replies. Then `drained` runs. The
   // backends have to end blocking commands, and the caller has to enforce a timeout.
-  void Drain(Work drained);
+  void Drain(bool keeps_serving, Work drained);
   // Sends the finished replies, as far as the sockets accept them, and closes all connections. The
   // other loops do so before they run any work that is posted to them after this call.
   void CloseAll();

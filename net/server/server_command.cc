@@ -74,12 +74,17 @@ const ServerCommand* FindServerCommand(std::string_view name) {
 
 // A short PUBLISH that follows another PUBLISH is not a barrier: consecutive ones stay in order
 // anyway, and the first has waited for all earlier commands. A long PUBLISH still waits, which
-// bounds the bytes that a connection can add to a congested relay.
+// bounds the bytes that a connection can add to a congested relay. The same holds for SPUBLISH.
+// Consecutive changes of subscriptions stay in order too, and share their wait for the other nodes.
 bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
                const Session& session) {
   constexpr size_t kShortPublishBytes = 1 << 10;
-  const bool continues_run = command.name == "publish" && session.last_command_name == "publish" &&
-                             argv.size() == 3 &&
+  const auto both_end_with = [&](std::string_view suffix) {
+    return command.name.ends_with(suffix) && session.last_command_name.ends_with(suffix) &&
+           session.last_command_name.find('|') == std::string::npos;
+  };
+  if (both_end_with("subscribe")) return false;
+  const bool continues_run = both_end_with("publish") && argv.size() == 3 &&
                              argv[1].size() + argv[2].size() <= kShortPublishBytes;
   if (PLANTED_BUG(kPublishOvertakesWrite) && command.name == "publish") return false;
   return command.barrier && !continues_run;

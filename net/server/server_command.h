@@ -19,6 +19,11 @@ struct ServerCall {
   ServerClient& client;
   // The command's name, followed by its arguments.
   const std::vector<std::string>& argv;
+
+  // Returns the name of the object of `key` in the client's database.
+  std::string_view ObjectOf(std::string_view key) const {
+    return core.node.ObjectOf(client.session().database, key);
+  }
 };
 
 // A function that executes a server command and returns its reply. It returns nullopt if the reply
@@ -81,6 +86,11 @@ OptionalReply Unsubscribe(ServerCall& call);
 OptionalReply PatternSubscribe(ServerCall& call);
 OptionalReply PatternUnsubscribe(ServerCall& call);
 OptionalReply Publish(ServerCall& call);
+OptionalReply ShardSubscribe(ServerCall& call);
+OptionalReply ShardUnsubscribe(ServerCall& call);
+OptionalReply ShardPublish(ServerCall& call);
+OptionalReply PubsubShardChannels(ServerCall& call);
+OptionalReply PubsubShardNumsub(ServerCall& call);
 OptionalReply PubsubChannels(ServerCall& call);
 OptionalReply PubsubNumpat(ServerCall& call);
 OptionalReply PubsubNumsub(ServerCall& call);

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/runtime/time.h"
+#include "net/server/options.h"
 #include "net/server/transaction.h"
 
 namespace paxosstore::net {
@@ -19,6 +20,8 @@ struct Session {
   uint64_t id = 0;
   // The name of the authenticated user. If AUTH is required, this is empty until AUTH succeeds.
   std::string user;
+  // The rights of `user`. This is null before a login, and for a connection from another node.
+  const User* account = nullptr;
   // Whether the client's password is being checked.
   bool logging_in = false;
   uint32_t failed_logins = 0;
@@ -29,6 +32,7 @@ struct Session {
   std::string library_version;
   // The RESP version that the client uses: 2 or 3.
   int protocol = 2;
+  uint32_t database = 0;  // the database that SELECT has chosen
   Replies replies = Replies::kOn;
   Transaction transaction;
   // Identifies the blocking command (such as BLPOP) in which the client waits. No other command of
@@ -58,6 +62,7 @@ struct Session {
   void Reset() {
     name.clear();
     protocol = 2;
+    database = 0;
     replies = Replies::kOn;
     transaction = {};
     request_id.reset();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/cluster/declared_objects.h"
 #include "net/server/batch_channel.h"
 
 namespace paxosstore::net {
@@ -36,6 +37,9 @@ BackendSnapshot SnapshotOf(const ShardBackend::Slice& slice) {
   BackendSnapshot snapshot;
   snapshot.peers_up_min = slice.network->peers_up();
   snapshot.transport = slice.network->stats();
+  snapshot.cluster = ClusterViewOf(lifecycle, *slice.network);
+  snapshot.disk_free_bytes = slice.disk->FreeBytes();
+  snapshot.disk_reserved_bytes = slice.disk_reserved_bytes;
   const Shard* const shard = lifecycle.member();
   if (shard == nullptr) {
     snapshot.shards.voters = UINT32_MAX;
@@ -44,7 +48,12 @@ BackendSnapshot SnapshotOf(const ShardBackend::Slice& slice) {
   }
   snapshot.live_keys = shard->live_keys();
   snapshot.expiring_keys = shard->expiring_keys();
+  for (uint32_t database = 1; database < kDatabases; ++database) {
+    if (const auto held = slice.stores->entries->SummaryOf(ObjectOfDatabase(database)))
+      snapshot.databases[database] = {held->newest_keys, held->newest_expiring_keys};
+  }
   snapshot.shards = shard->stats();
+  snapshot.metrics = shard->metrics();
   for (size_t i = 0; i < snapshot.engines.size(); ++i) {
     snapshot.engines[i] = slice.stores->engine->engine(static_cast<storage::EngineKind>(i)).stats();
   }
@@ -57,8 +66,13 @@ BackendSnapshot SumOf(const std::vector<BackendSnapshot>& parts) {
   for (const BackendSnapshot& part : parts) {
     sum.live_keys += part.live_keys;
     sum.expiring_keys += part.expiring_keys;
+    sum.databases.insert(part.databases.begin(), part.databases.end());
     sum.peers_up_min = std::min(sum.peers_up_min, part.peers_up_min);
     Add(part.shards, sum.shards);
+    sum.metrics.Add(part.metrics);
+    sum.cluster.Add(part.cluster);
+    sum.disk_free_bytes = std::min(sum.disk_free_bytes, part.disk_free_bytes);
+    sum.disk_reserved_bytes = part.disk_reserved_bytes;
     AddAll(kTransportCounters, part.transport, &sum.transport);
     for (size_t i = 0; i < sum.engines.size(); ++i) {
       AddAll(kEngineCounters, part.engines[i], &sum.engines[i]);

@@ -28,6 +28,9 @@ class ShardBackend : public Backend {
     // The shard's log store and storage engine, which are null while the node holds no replica.
     const storage::Stores* stores;
     const Reach* reach;
+    const Disk* disk;
+    // The setting store { free_min }.
+    uint64_t disk_reserved_bytes;
   };
   // Creates the backend for the event loop `home`. `slices` gives access to each shard, indexed by
   // shard id, and `options` are their settings. Everything that the pointers refer to must outlive

@@ -12,7 +12,11 @@
 namespace paxosstore::net {
 
 // Pushes a message to the subscribers of its channel. Returns how many times it was pushed.
-int64_t Deliver(ServerCore& core, const std::string& channel, const std::string& message);
+int64_t Deliver(ServerCore& core, SubscriptionKind kind, const std::string& channel,
+                const std::string& message);
+
+// Ends all subscriptions of the connection `client`, and tells the other nodes without waiting.
+void EndSubscriptions(ServerCore& core, uint64_t client);
 
 // Closes the connections of all subscribers, which is the only way to notify Redis clients that
 // they have missed messages. Adds their number to the counters and returns it.

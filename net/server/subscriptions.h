@@ -13,29 +13,32 @@
 
 #include "absl/container/btree_map.h"
 #include "absl/container/btree_set.h"
+#include "core/wire/relay_message.h"
 
 namespace paxosstore::net {
 
 class Subscriptions {
  public:
-  enum class Kind : uint8_t { kChannel, kPattern };
+  using Kind = SubscriptionKind;
 
   // Subscribes the connection with the id `client` to the channel or pattern `name`.
-  void Add(Kind kind, const std::string& name, uint64_t client);
-  void Remove(Kind kind, const std::string& name, uint64_t client);
-  void RemoveAll(uint64_t client);
+  // Add and Remove return whether they have changed anything.
+  bool Add(Kind kind, const std::string& name, uint64_t client);
+  bool Remove(Kind kind, const std::string& name, uint64_t client);
 
   // Returns the channels or the patterns, according to `kind`, to which `client` subscribes.
   std::vector<std::string> Of(Kind kind, uint64_t client) const;
-  // Returns the number of channels and patterns to which the client subscribes.
-  size_t CountOf(uint64_t client) const;
+  // Returns the number of the client's subscriptions that a confirmation for `kind` reports. As in
+  // Redis, channels and patterns are counted together, and shard channels separately.
+  int64_t ConfirmedCount(Kind kind, uint64_t client) const;
 
   struct Listener {
     uint64_t client;
     // The pattern that matched, or nullopt if the client subscribes to the channel itself.
     std::optional<std::string> pattern;
   };
-  std::vector<Listener> ListenersTo(std::string_view channel) const;
+  // Returns the receivers of a message. Patterns do not match shard channels.
+  std::vector<Listener> ListenersTo(Kind kind, std::string_view channel) const;
 
   using Clients = absl::btree_set<uint64_t>;
   using ByName = absl::btree_map<std::string, Clients, std::less<>>;
@@ -43,9 +46,9 @@ class Subscriptions {
 
  private:
   // The ids of the subscribers of each channel and of each pattern, indexed by Kind.
-  std::array<ByName, 2> clients_;
+  std::array<ByName, kSubscriptionKinds> clients_;
   // The channels and the patterns to which each client subscribes, indexed by Kind.
-  std::array<absl::btree_map<uint64_t, absl::btree_set<std::string>>, 2> names_;
+  std::array<absl::btree_map<uint64_t, absl::btree_set<std::string>>, kSubscriptionKinds> names_;
 };
 
 }  // namespace paxosstore::net

@@ -20,9 +20,9 @@ namespace {
 using model::Reply;
 
 // The server commands that are allowed inside MULTI. They reply synchronously and change no key.
-constexpr std::string_view kAllowed[] = {"ping",    "echo",    "select",    "time",
-                                         "command", "publish", "config",    "wait",
-                                         "unwatch", "slowlog", "readwrite", "readonly"};
+constexpr std::string_view kAllowed[] = {"ping",    "echo",      "select",  "time", "command",
+                                         "publish", "spublish",  "config",  "wait", "unwatch",
+                                         "slowlog", "readwrite", "readonly"};
 
 std::variant<Transaction::Queued, Reply> Parse(ServerCore& core, std::vector<std::string> argv) {
   if (const ServerCommand* command = FindServerCommand(argv[0])) {
@@ -47,7 +47,10 @@ std::variant<Transaction::Queued, Reply> Parse(ServerCore& core, std::vector<std
 
 Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
   for (const std::string& word : argv) bytes += word.size() + sizeof(word);
+  const bool leaves_database =
+      argv.size() == 2 && SameWord(argv[0], "select") && ParseInteger(argv[1]) != int64_t{database};
   auto parsed = Parse(core, std::move(argv));
+  if (leaves_database) parsed = Reply::Error("ERR a transaction cannot select another database");
   if (const auto* queued = std::get_if<Queued>(&parsed))
     bytes += BytesOf(queued->reply) - sizeof(Reply);
   // The whole transaction applies to one object, so its size is bounded by that of an object.
@@ -63,13 +66,13 @@ Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
   return Reply::Simple("QUEUED");
 }
 
-std::optional<std::string> Transaction::CommonObject() const {
-  std::set<std::string_view> objects;
+std::optional<std::string> Transaction::CommonObject(const NodeFacts& node) const {
+  std::set<std::string_view> objects(watched_objects.begin(), watched_objects.end());
   for (const Queued& queued : commands) {
     if (!queued.data.has_value()) continue;
-    for (const std::string_view key : queued.data->Keys()) objects.insert(ObjectOfKey(key));
+    for (const std::string_view key : queued.data->Keys())
+      objects.insert(node.ObjectOf(database, key));
   }
-  for (const SeenKey& seen : watched) objects.insert(ObjectOfKey(seen.key));
   if (objects.size() > 1) return std::nullopt;
   return objects.empty() ? std::string() : std::string(*objects.begin());
 }

@@ -15,6 +15,7 @@
 
 namespace paxosstore::net {
 
+struct NodeFacts;
 struct ServerCore;
 
 struct Transaction {
@@ -28,6 +29,7 @@ struct Transaction {
 
   // Whether the client has sent MULTI, so that its commands are queued.
   bool open = false;
+  uint32_t database = 0;  // the database that was selected at MULTI
   // Whether a command was refused while it was being queued, so that EXEC executes nothing.
   bool broken = false;
   std::vector<Queued> commands;
@@ -35,15 +37,17 @@ struct Transaction {
   std::vector<SeenKey> watched;
   // All keys that WATCH has named, including those whose read is still in flight.
   std::set<std::string> asked_to_watch;
+  // The objects that these keys had then, in the database that was selected then.
+  std::set<std::string> watched_objects;
   size_t watched_bytes = 0;
   // Whether a WATCH has failed, so that a change of its keys may go undetected.
   bool watch_failed = false;
 
   // Queues a command for EXEC. Returns QUEUED or an error. `core` is that of the calling loop.
   model::Reply Queue(ServerCore& core, std::vector<std::string> argv);
-  // Returns the one object (a key, or the keys that share a {tag}) that all queued commands and
+  // Returns the one object that all queued commands and
   // watched keys belong to, or nullopt if they span several objects.
-  std::optional<std::string> CommonObject() const;
+  std::optional<std::string> CommonObject(const NodeFacts& node) const;
 };
 
 // Returns true for the commands that are never queued: MULTI, EXEC, DISCARD, WATCH, RESET and QUIT.

@@ -8,6 +8,7 @@
 #include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
 #include "net/server/outcome.h"
+#include "net/server/script_messages.h"
 #include "net/server/server_command.h"
 #include "net/server/submit_all.h"
 
@@ -16,19 +17,32 @@ namespace {
 
 using model::Reply;
 
+void CountQueuedCall(CommandCounts& counts, const Reply& reply) {
+  ++counts.calls;
+  if (reply.kind == Reply::Kind::kError) ++counts.failed;
+}
+
 // Builds the reply to EXEC. Runs the queued server commands, such as PING, and interleaves their
-// replies with those of the store.
-Reply RepliesOf(ServerCore& core, ServerClient& client, const Transaction& done, Result result) {
+// replies with those of the store. `submission` is that of the request's first command. A retry
+// that has got the remembered result does not publish the messages again.
+Reply RepliesOf(ServerCore& core, ServerClient& client, const Transaction& done, Result result,
+                uint64_t submission = 0) {
+  const bool is_repeat = IsOfOtherAttempt(result, submission);
   std::vector<Reply> replies;
   size_t next = 0;
   model::ReplyBudget budget;
   for (const Transaction::Queued& queued : done.commands) {
-    if (queued.data.has_value()) {
-      replies.push_back(std::move(result.replies.at(next++)));
+    if (queued.argv.empty()) {
+      replies.push_back(queued.data.has_value() ? std::move(result.replies.at(next++))
+                                                : Reply(queued.reply));
+      PublishAttached(core, client, is_repeat, replies.back());
+      if (queued.data.has_value())
+        CountQueuedCall(core.command_stats.Of(*queued.data->spec), replies.back());
       continue;
     }
-    if (queued.argv.empty()) {
-      replies.push_back(queued.reply);
+    if (is_repeat &&
+        (SameWord(queued.argv[0], "publish") || SameWord(queued.argv[0], "spublish"))) {
+      replies.push_back(Reply::Integer(0));
       continue;
     }
     ServerCall call{core, client, queued.argv};
@@ -37,6 +51,7 @@ Reply RepliesOf(ServerCore& core, ServerClient& client, const Transaction& done,
             ? model::ReplyBudget::Error()
             : RunServerCommand(*FindServerCommand(queued.argv[0]), call).value_or(Reply()));
     budget.Take(replies.back());
+    CountQueuedCall(core.command_stats.Of(*FindServerCommand(queued.argv[0])), replies.back());
   }
   return Reply::Array(std::move(replies));
 }
@@ -79,6 +94,7 @@ OptionalReply Multi(ServerCall& call) {
   Transaction& transaction = call.client.session().transaction;
   if (transaction.open) return Reply::Error("ERR MULTI calls can not be nested");
   transaction.open = true;
+  transaction.database = call.client.session().database;
   DECISION(kWholeNode, "opens a transaction of connection {}, with {} commands and {} watched keys",
            call.client.session().id, transaction.commands.size(), transaction.watched.size());
   return Reply::Ok();
@@ -100,6 +116,7 @@ OptionalReply Unwatch(ServerCall& call) {
   Transaction& transaction = call.client.session().transaction;
   transaction.watched.clear();
   transaction.asked_to_watch.clear();
+  transaction.watched_objects.clear();
   transaction.watched_bytes = 0;
   transaction.watch_failed = false;
   return Reply::Ok();
@@ -110,13 +127,16 @@ OptionalReply Watch(ServerCall& call) {
   if (transaction.open) return Reply::Error("ERR WATCH inside MULTI is not allowed");
   Backend* backend = call.core.backend;
   for (size_t i = 1; i < call.argv.size(); ++i) {
-    if (backend->QuorumReachable(ObjectOfKey(call.argv[i]))) continue;
+    if (backend->QuorumReachable(call.ObjectOf(call.argv[i]))) continue;
     transaction.watch_failed = true;
     return ClusterDownError();
   }
   // A key that is already watched is not read again; its first read counts.
   std::vector<std::string> keys;
   for (const std::string& key : std::span(call.argv).subspan(1)) {
+    // Two objects are enough for EXEC to refuse the transaction.
+    if (transaction.watched_objects.size() < 2)
+      transaction.watched_objects.emplace(call.ObjectOf(key));
     if (transaction.asked_to_watch.contains(key)) continue;
     if (!Fits(transaction, key)) {
       transaction.watch_failed = true;
@@ -131,7 +151,7 @@ OptionalReply Watch(ServerCall& call) {
   std::vector<Request> requests;
   for (const std::string& key : keys) {
     Request& request = requests.emplace_back();
-    request.object = ObjectOfKey(key);
+    request.object = call.ObjectOf(key);
     request.connection = call.client.session().id;  // later reads must not overtake this one
     request.commands.push_back(model::LookAt(key));
   }
@@ -152,7 +172,7 @@ OptionalReply Exec(ServerCall& call) {
   }
   if (transaction.watch_failed)
     return Reply::Error("EXECABORT Transaction discarded because WATCH has failed.");
-  const std::optional<std::string> object = transaction.CommonObject();
+  const std::optional<std::string> object = transaction.CommonObject(call.core.node);
   if (!object.has_value()) return CrossSlotError();
   Request request;
   request.object = *object;
@@ -168,17 +188,20 @@ OptionalReply Exec(ServerCall& call) {
   if (!backend->QuorumReachable(*object)) return ClusterDownError();
   if (!PLANTED_BUG(kExecForgetsWatch)) request.unchanged = transaction.watched;
   request.id = id;
+  if (id.IsNamedByClient()) request.commands[0].submission = NewSubmission(call.core);
+  const uint64_t submission = request.commands[0].submission;
   DECISION(request.object,
            "executes the transaction {}, and compares {} of {} watched keys (broken: {})", request,
            request.unchanged.size(), transaction.watched.size(), transaction.broken);
   backend->Submit(
-      std::move(request), [core = &call.core, client = &call.client, answer = call.client.Defer(),
-                           transaction = std::move(transaction)](Result result) mutable {
+      std::move(request),
+      [core = &call.core, client = &call.client, answer = call.client.Defer(), submission,
+       transaction = std::move(transaction)](Result result) mutable {
         if (result.outcome != Outcome::kOk) {
           return std::move(answer)(OutcomeError(result, core->backend->QuorumReachable()));
         }
         if (result.replies.empty()) return std::move(answer)(Reply::NullArray());
-        std::move(answer)(RepliesOf(*core, *client, transaction, std::move(result)));
+        std::move(answer)(RepliesOf(*core, *client, transaction, std::move(result), submission));
       });
   return std::nullopt;
 }

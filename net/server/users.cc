@@ -31,8 +31,8 @@ bool SameSecret(std::string_view a, std::string_view b) {
 
 Users::Users(System* system, const std::vector<User>& users) : system_(system) {
   std::string all;
-  for (const User& user : users) hashes_[user.name] = user.hash;
-  for (const auto& [name, hash] : hashes_) all += name + " " + hash + "\n";
+  for (const User& user : users) users_[user.name] = user;
+  for (const auto& [name, user] : users_) all += name + " " + user.hash + "\n";
   if (!needed()) return;
   node_password_ = model::Sha1Hex("node of " + all);
   secret_.resize(kFingerprintSaltBytes);
@@ -47,6 +47,12 @@ Users::~Users() {
   hasher_thread_.reset();
 }
 
+const User* Users::Find(const std::string& name) const {
+  if (!needed()) return name == without_password_.name ? &without_password_ : nullptr;
+  const auto found = users_.find(name);
+  return found == users_.end() ? nullptr : &found->second;
+}
+
 std::string Users::Fingerprint(const Login& login) const {
   return model::Sha1Hex(secret_ + std::to_string(login.name.size()) + " " + login.name +
                         login.password);
@@ -54,9 +60,9 @@ std::string Users::Fingerprint(const Login& login) const {
 
 // Checking an unknown user name takes as long as checking a wrong password.
 bool Users::IsRight(const Login& login) const {
-  const auto found = hashes_.find(login.name);
-  const std::string& hash = (found == hashes_.end() ? hashes_.begin() : found)->second;
-  return SameSecret(CryptPassword(login.password, hash), hash) && found != hashes_.end();
+  const auto found = users_.find(login.name);
+  const std::string& hash = (found == users_.end() ? users_.begin() : found)->second.hash;
+  return SameSecret(CryptPassword(login.password, hash), hash) && found != users_.end();
 }
 
 void Users::Check(Executor* loop, Login login, Done done) {

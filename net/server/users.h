@@ -1,5 +1,5 @@
 // The users that may connect to this node: names with salted crypt(3) hashes of their passwords. If
-// there are no users, no authentication is required. Every user may run every command.
+// there are no users, no authentication is required. permissions.h enforces their rights.
 //
 // Hashing deliberately takes milliseconds, so it runs on a dedicated thread, which spends at most a
 // quarter of its time on wrong passwords. The last correct password of each user needs no hashing.
@@ -47,7 +47,10 @@ class Users {
   Users& operator=(const Users&) = delete;
 
   // Returns whether clients have to authenticate, which is the case if any users are configured.
-  bool needed() const { return !hashes_.empty(); }
+  bool needed() const { return !users_.empty(); }
+  // Returns the user with this name, or null. Without configured users, "default" is an
+  // administrator. The result is valid as long as this object.
+  const User* Find(const std::string& name) const;
   // Checks a password. `done` runs on `loop`, which must be the caller's loop, possibly inside the
   // call. REQUIRES: no other login of this client is pending.
   void Check(Executor* loop, Login login, Done done);
@@ -84,8 +87,8 @@ class Users {
   void FinishAll(const std::string& fingerprint, Verdict verdict);
 
   System* const system_;
-  // The password hash of each user, by user name.
-  std::map<std::string, std::string> hashes_;
+  std::map<std::string, User> users_;  // by name
+  const User without_password_{"default", ""};
   std::string node_password_;
   // This process's random salt for password fingerprints, the fast hashes that recognize a repeated
   // login.

@@ -83,7 +83,7 @@ absl::StatusOr<std::unique_ptr<SequentialFile>> PosixFileSystem::Open(const std:
   const bool is_private = access == Access::kCreatePrivate;
   const int flags =
       access == Access::kRead ? O_RDONLY : O_WRONLY | O_CREAT | (is_private ? O_EXCL : O_TRUNC);
-  ASSIGN_OR_RETURN(FileDescriptor fd, OpenDescriptor(path, flags, is_private ? 0600 : 0666));
+  ASSIGN_OR_RETURN(FileDescriptor fd, OpenDescriptor(path, flags, 0600));
   return std::make_unique<PosixSequentialFile>(path, std::move(fd));
 }
 
@@ -113,7 +113,15 @@ absl::StatusOr<std::vector<std::string>> PosixFileSystem::List(const std::string
 }
 
 absl::Status PosixFileSystem::MakeDirectory(const std::string& path) {
-  return mkdir(path.c_str(), 0777) == 0 ? absl::OkStatus() : PosixError(path, "mkdir", errno);
+  return mkdir(path.c_str(), 0700) == 0 ? absl::OkStatus() : PosixError(path, "mkdir", errno);
+}
+
+absl::Status PosixFileSystem::MakePrivate(const std::string& path) {
+  using std::filesystem::perms;
+  std::error_code error;
+  std::filesystem::permissions(path, perms::group_all | perms::others_all,
+                               std::filesystem::perm_options::remove, error);
+  return error ? PosixError(path, "chmod", error.value()) : absl::OkStatus();
 }
 
 absl::Status PosixFileSystem::Rename(const std::string& from, const std::string& to) {

@@ -15,6 +15,7 @@
 
 #include "core/base/check.h"
 #include "net/asio/asio_executor.h"
+#include "net/asio/asio_tls.h"
 #include "net/asio/system_clock.h"
 #include "net/asio/system_random.h"
 #include "net/system/posix_console.h"
@@ -37,7 +38,7 @@ class SignalWatch final : public Pending {
   using Handler = absl::AnyInvocable<void(Signal)>;
 
   SignalWatch(boost::asio::io_context& context, Handler handler)
-      : signals_(context, SIGTERM, SIGINT),
+      : signals_(context, SIGTERM, SIGINT, SIGHUP),
         handler_(std::make_shared<Handler>(std::move(handler))) {
     Wait();
   }
@@ -50,6 +51,7 @@ class SignalWatch final : public Pending {
           const std::shared_ptr<Handler> handler = weak.lock();
           if (error || handler == nullptr) return;
           Wait();
+          if (number == SIGHUP) return (*handler)(Signal::kHangup);
           (*handler)(number == SIGTERM ? Signal::kTerminate : Signal::kInterrupt);
         });
   }
@@ -113,6 +115,9 @@ class PosixSystem final : public System {
   std::unique_ptr<Random> NewRandom() override { return std::make_unique<SystemRandom>(); }
   void FillSecurely(std::span<char> bytes) override {
     if (!bytes.empty()) randombytes_buf(bytes.data(), bytes.size());
+  }
+  absl::StatusOr<std::unique_ptr<TlsContext>> NewTlsContext(const TlsFiles& from) override {
+    return NewAsioTlsContext(from);
   }
 
   std::unique_ptr<EventLoop> NewLoop() override { return std::make_unique<AsioExecutor>(); }

@@ -10,7 +10,7 @@
 //
 // This keeps out an attacker who can only reach a port. It does not keep out one who sits between
 // two nodes, or at a node's old address, and forwards the hellos: the traffic after the handshake
-// is neither signed nor encrypted.
+// is neither signed nor encrypted, unless the nodes use TLS (net/tls).
 #ifndef PAXOSSTORE_NET_TRANSPORT_CLUSTER_SECRET_H_
 #define PAXOSSTORE_NET_TRANSPORT_CLUSTER_SECRET_H_
 

@@ -29,11 +29,20 @@ Hello Identity::ToRefusal(std::string why) const {
   Hello hello{cluster,          self,       shard, incarnation, std::move(why), process,
               kProtocolVersion, reads_upto, place};
   if (bootstrap != nullptr) hello.bootstrap = bootstrap->id();
+  if (declarations != nullptr) hello.declarations = declarations->announced;
   return hello;
 }
 
 std::string Identity::Meet(const Hello& hello) const {
-  return bootstrap == nullptr ? "" : bootstrap->Meet(hello.node, hello.bootstrap);
+  std::string fault = bootstrap == nullptr ? "" : bootstrap->Meet(hello.node, hello.bootstrap);
+  if (!fault.empty() || declarations == nullptr) return fault;
+  if (declarations->announced == DeclarationUse::kBegun &&
+      hello.reads_upto < kDataFormatOfDeclarations)
+    return "its version does not know single_objects, which this cluster uses; upgrade it";
+  DECISION_IF(hello.declarations != DeclarationUse::kNone, kWholeNode,
+              "hears from node {} that the cluster declares objects", hello.node);
+  if (!PLANTED_BUG(kDeclarationsLostWithDisk)) declarations->Learn(hello.declarations);
+  return {};
 }
 
 Hello Identity::ToChallenge(System& system) const {

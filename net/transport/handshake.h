@@ -12,8 +12,11 @@
 #include "core/wire/codec.h"
 #include "net/transport/bootstrap.h"
 #include "net/transport/cluster_secret.h"
+#include "net/transport/declaration_use.h"
 
 namespace paxosstore::net {
+
+class NodeTls;
 
 // The identity that a shard announces in the handshake of every connection to another node.
 struct Identity {
@@ -32,6 +35,10 @@ struct Identity {
   // Tracks the random id that the shard got when its cluster was created, and must outlive all
   // connections. If null, this node announces no such id, like an older version.
   Bootstrap* bootstrap = nullptr;
+  // If not null, this is announced in hellos and updated by Meet. It must outlive all connections.
+  DeclarationUse* declarations = nullptr;
+  // The node's certificates, which must outlive all connections; null if it uses no TLS with peers.
+  NodeTls* tls = nullptr;
 
   Hello ToHello() const { return ToRefusal({}); }
   Hello ToChallenge(System& system) const;

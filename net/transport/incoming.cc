@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "net/tls/node_tls.h"
 #include "net/transport/whereabouts.h"
 
 namespace paxosstore::net {
@@ -79,7 +80,10 @@ void Incoming::OnAccept(std::unique_ptr<Stream> stream) {
     });
     Refuse(*stranger, "it did not identify itself", "timed out waiting for the hello message");
   }
-  auto link = std::make_shared<Link>(std::move(stream), loop_, stats_, this);
+  auto link = me_.tls == nullptr
+                  ? std::make_shared<Link>(std::move(stream), loop_, stats_, this)
+                  : std::make_shared<Link>(me_.tls->AcceptPeer(std::move(stream), loop_), loop_,
+                                           stats_, this);
   connections_.push_back({link, NodeId(), 0});
   link->Start();
 }
@@ -124,6 +128,10 @@ void Incoming::Shake(Connection& connection, const Hello& hello) {
   std::optional<Greetings>& challenged = connection.challenged;
   const bool may_visit = me_.members_change && hello.node != me_.self && hello.node != NodeId();
   std::string fault = HelloFault(hello, me_, may_visit ? std::vector{hello.node} : peers_);
+  if (const TlsStream* const tls = connection.link->tls(); fault.empty() && tls != nullptr) {
+    fault = me_.tls->PeerFault(
+        *tls, MUTATE(kListenerIgnoresCertifiedId, hello.node, NodeNamedBy(tls->PeerUris())));
+  }
   const bool both_have_keys = !hello.challenge.empty() && !me_.secret.keys.empty();
   if (fault.empty() && !challenged.has_value() && both_have_keys) {
     challenged = {hello, me_.ToChallenge(*system_)};

@@ -27,6 +27,16 @@ Link::Link(std::unique_ptr<Stream> stream, Executor* executor, TransportStats* s
   stream_->LimitUnsent(kUnsentMax);
 }
 
+Link::Link(std::unique_ptr<TlsStream> stream, Executor* executor, TransportStats* stats,
+           Owner* owner)
+    : Link(std::unique_ptr<Stream>(std::move(stream)), executor, stats, owner) {
+  has_tls_ = true;
+}
+
+const TlsStream* Link::tls() const {
+  return has_tls_ ? static_cast<const TlsStream*>(stream_.get()) : nullptr;
+}
+
 bool Link::OnLoopback() const { return !closed() && IsLoopbackAddress(stream_->remote().address); }
 
 void Link::Start() { Read(); }

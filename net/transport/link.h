@@ -17,6 +17,7 @@
 #include "core/runtime/stream.h"
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
+#include "net/tls/tls_stream.h"
 #include "net/transport/stats.h"
 
 namespace paxosstore::net {
@@ -38,6 +39,7 @@ class Link : public std::enable_shared_from_this<Link> {
   // Wraps `stream`, and reports its packets to `owner`. `owner`, `executor` and
   // `stats` must outlive the link, unless the link is closed first.
   Link(std::unique_ptr<Stream> stream, Executor* executor, TransportStats* stats, Owner* owner);
+  Link(std::unique_ptr<TlsStream> stream, Executor* executor, TransportStats* stats, Owner* owner);
 
   // Starts reading packets from the socket. Call this once.
   void Start();
@@ -66,6 +68,8 @@ class Link : public std::enable_shared_from_this<Link> {
   // Returns the address of the other end, such as "10.0.0.2:7002".
   const std::string& remote() const { return remote_; }
   bool OnLoopback() const;
+  // Returns the TLS layer of the connection, or null if it has none or is closed.
+  const TlsStream* tls() const;
 
  private:
   void Read();
@@ -82,6 +86,7 @@ class Link : public std::enable_shared_from_this<Link> {
   // The receiver of this link's packets; null once it has closed the link.
   Owner* owner_;
   std::string remote_;
+  bool has_tls_ = false;
 
   FrameReader reader_;
   PacketReader decoder_;

@@ -8,6 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/runtime/backoff.h"
+#include "net/tls/node_tls.h"
 
 namespace paxosstore::net {
 
@@ -85,7 +86,12 @@ void Outgoing::Connect(std::vector<Endpoint> untried) {
 void Outgoing::Greet(std::unique_ptr<Stream> stream) {
   state_ = State::kGreeting;
   dialling_.reset();
-  link_ = std::make_shared<Link>(std::move(stream), context_.loop, context_.stats, this);
+  if (me_.tls == nullptr || std::exchange(falls_back_, false)) {
+    link_ = std::make_shared<Link>(std::move(stream), context_.loop, context_.stats, this);
+  } else {
+    link_ = std::make_shared<Link>(me_.tls->DialPeer(std::move(stream), context_.loop),
+                                   context_.loop, context_.stats, this);
+  }
   greetings_.dialler = me_.ToChallenge(*context_.system);
   link_->SendHello(greetings_.dialler);
   link_->Start();
@@ -96,6 +102,8 @@ void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
   if (!packet.hello.has_value()) return GiveUp("it sent data before its hello message");
   const Hello& hello = *packet.hello;
   std::string fault = HelloFault(hello, me_, {node_});
+  if (fault.empty() && link.tls() != nullptr && !PLANTED_BUG(kDiallerIgnoresCertifiedId))
+    fault = me_.tls->PeerFault(*link.tls(), node_);
   if (fault.empty() && state_ == State::kProving) {
     fault = me_.secret.ProofFault(Role::kListener, greetings_, hello.proofs);
   } else if (fault.empty()) {
@@ -124,18 +132,30 @@ void Outgoing::ComeUp() {
   reasons_logged_.clear();
   ++context_.stats->connects;
   context_.peers_up->fetch_add(1, std::memory_order_relaxed);
-  context_.log->info("shard {}: node {} is up at {} (incarnation {})", me_.shard.value(),
-                     node_.value(), link_->remote(), hello.incarnation.value());
+  context_.log->info("shard {}: node {} is up at {} (incarnation {}){}", me_.shard.value(),
+                     node_.value(), link_->remote(), hello.incarnation.value(),
+                     me_.tls == nullptr        ? ""
+                     : link_->tls() != nullptr ? ", with TLS"
+                                               : ", without TLS");
   if (places_.IsAt(hello.place) && context_.moved) context_.moved(node_, hello.place);
   if (context_.connected) context_.connected(node_, hello.speaks_upto);
 }
 
-void Outgoing::OnClosed(Link&, std::string_view reason) { GiveUp(reason); }
+void Outgoing::OnClosed(Link& link, std::string_view reason) {
+  if (link.tls() == nullptr || !me_.tls->FallsBackAfter(*link.tls())) return GiveUp(reason);
+  // The same attempt continues, at the same address and within the same time limit.
+  DECISION(kWholeNode, "dials node {} again without TLS", node_);
+  falls_back_ = true;
+  state_ = State::kDialling;
+  Connect({link.tls()->remote()});
+  std::exchange(link_, nullptr)->Close();
+}
 
 void Outgoing::GiveUp(std::string_view reason) {
   context_.loop->Cancel(timer_);
   const bool was_up = up();
   state_ = State::kWaiting;
+  falls_back_ = false;
   if (was_up) context_.peers_up->fetch_sub(1, std::memory_order_relaxed);
   const bool is_new = reasons_logged_.emplace(reason).second;
   DECISION_IF(was_up || is_new, kWholeNode,

@@ -130,6 +130,8 @@ class Outgoing : public Link::Owner {
   Whereabouts places_;
   OutgoingOptions options_;
   State state_ = State::kWaiting;
+  // Whether the next connection is made without TLS, because the peer has answered in plaintext.
+  bool falls_back_ = false;
   Duration wait_;
   // The reasons for failed attempts that were logged since the node was last up.
   std::set<std::string> reasons_logged_;

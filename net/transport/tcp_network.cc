@@ -84,6 +84,7 @@ void TcpNetwork::Dial(const PeerAddress& peer) {
   CHECK_NE(peer.node, known_.me.self);
   const auto broken = [this](NodeId node) {
     if (on_.broken) on_.broken(node);
+    if (on_.relay.disconnected) on_.relay.disconnected(node);
   };
   auto* const up = CounterOf(peer.node);
   Outgoing::Context context{system_, loop_, random_, &stats_, log_.get(), up, moved_, broken};
@@ -165,6 +166,7 @@ void TcpNetwork::ScheduleTick() {
           std::ranges::count(known_.peers, peer->node(), &PeerAddress::node) == 0;
       const bool gone = is_visitor && !incoming_.Has(peer->node());
       if (gone) peer->Stop();
+      if (gone && on_.relay.disconnected) on_.relay.disconnected(peer->node());
       return gone;
     });
     SendSightings(outgoing_, *random_);

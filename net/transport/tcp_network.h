@@ -79,6 +79,8 @@ class TcpNetwork : public Network {
     // that `node` supports.
     std::function<void(NodeId node, uint16_t protocol)> connected;
     std::function<void(NodeId from, const RelayMessage& message)> received;
+    // Called when the connection to `node` has ended.
+    std::function<void(NodeId node)> disconnected;
   };
   void SetRelayHandlers(RelayHandlers handlers) { on_.relay = std::move(handlers); }
   void SendRelay(NodeId to, const RelayMessage& message);

@@ -3,7 +3,7 @@
 #   cmake -S sim/examples -B build/examples -G Ninja -DCMAKE_PREFIX_PATH=PREFIX
 cmake_minimum_required(VERSION 3.25)
 project(paxsim_examples CXX)
-find_package(paxsim REQUIRED)
+find_package(paxsim 1.0 REQUIRED)
 if(NOT CMAKE_BUILD_TYPE)
   add_compile_options(-O1 -g1)
 endif()

@@ -310,6 +310,7 @@ std::unique_ptr<Pending> ProcessStreams::LookUp(const std::string& host, LookUpD
 }
 
 std::unique_ptr<Stream> ProcessStreams::Adopt(std::unique_ptr<Stream> stream) {
+  if (loop_->executor == nullptr || stream->MoveLayerTo(*this, *loop_->executor)) return stream;
   return std::make_unique<SimStream>(loop_, static_cast<SimStream&>(*stream).Detach());
 }
 

@@ -49,7 +49,7 @@ void Computer::Send(Signal signal) {
   if (!busy()) return;
   // A paused process gets the signal when it continues.
   executor().Post([this, signal] {
-    if (!system_->Deliver(signal)) End(std::nullopt);
+    if (!system_->Deliver(signal) && signal != Signal::kHangup) End(std::nullopt);
   });
 }
 

@@ -32,6 +32,7 @@ class SimFileSystem : public FileSystem {
   absl::StatusOr<FileInfo> Stat(const std::string& path) override;
   absl::StatusOr<std::vector<std::string>> List(const std::string& path) override;
   absl::Status MakeDirectory(const std::string& path) override;
+  absl::Status MakePrivate(const std::string& path) override { return Stat(path).status(); }
   absl::Status Rename(const std::string& from, const std::string& to) override;
   absl::Status Remove(const std::string& path) override;
   absl::Status SyncDirectory(const std::string& path) override;

@@ -15,6 +15,7 @@
 #include "core/runtime/system.h"
 #include "sim/streams/stream_stack.h"
 #include "sim/system/sim_file_system.h"
+#include "sim/system/sim_tls.h"
 #include "sim/system/threads.h"
 
 namespace paxosstore::sim {
@@ -55,6 +56,9 @@ class SimSystem : public System {
   std::optional<std::string> Environment(const std::string& name) const override;
   std::unique_ptr<Random> NewRandom() override;
   void FillSecurely(std::span<char> bytes) override;
+  absl::StatusOr<std::unique_ptr<TlsContext>> NewTlsContext(const TlsFiles& from) override {
+    return NewSimTlsContext(from, &process_->clock());
+  }
   std::unique_ptr<EventLoop> NewLoop() override;
   std::unique_ptr<Thread> StartThread(Work work) override;
   void Sleep(Duration length) override;

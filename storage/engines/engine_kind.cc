@@ -1,5 +1,7 @@
 #include "storage/engines/engine_kind.h"
 
+#include "core/base/object_of_key.h"
+
 namespace paxosstore::storage {
 
 std::string_view ToString(EngineKind kind) {
@@ -23,6 +25,7 @@ std::optional<EngineKind> EngineKindNamed(std::string_view name) {
 
 EngineKind ChooseEngine(const std::vector<EngineRule>& rules, EngineKind otherwise,
                         std::string_view object) {
+  if (object.starts_with(kPrefixMarker)) object.remove_prefix(kPrefixMarker.size());
   const EngineRule* best = nullptr;
   for (const EngineRule& rule : rules) {
     const bool longer = best == nullptr || rule.prefix.size() > best->prefix.size();

@@ -26,7 +26,7 @@ bool IsTombstone(std::string_view name, const ObjectLogState& state) {
       state.accepted_value.present() ? state.accepted_value : state.chosen_value;
   if (newest.live_keys > 0) return false;
   const bool has_state = state.chosen != EntryId() || HasPendingEntry(state) || state.recovering;
-  return has_state && ObjectOfKey(name) == name;  // Internal objects have a {tag}.
+  return has_state && ObjectOfKey(name) == name;  // Internal and declared objects stay.
 }
 
 // Returns an element of Directory::by_place_.

@@ -8,13 +8,17 @@ namespace {
 
 EntryStore::Summary Summarize(const Directory::Object& object) {
   const ObjectLogState state = object.state();
+  const ValueRef& newest =
+      state.accepted_value.present() ? state.accepted_value : state.chosen_value;
   return {object.name(),
           state.chosen,
           state.chosen_value.live_keys,
           state.pending(),
           state.chosen_value.elements,
           state.recovering,
-          object.IsTombstone()};
+          object.IsTombstone(),
+          newest.live_keys,
+          newest.expiry.keys};
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ std::string HolderOf(const FileDescriptor& lock) {
 }  // namespace
 
 absl::StatusOr<FileDescriptor> OpenFolder(const std::string& folder) {
-  if (mkdir(folder.c_str(), 0777) == 0) {
+  if (mkdir(folder.c_str(), 0700) == 0) {
     RETURN_IF_ERROR(SyncFolder(ParentOf(folder)));
   } else if (errno != EEXIST) {
     return PosixError(folder, "mkdir", errno);
@@ -55,7 +55,7 @@ absl::StatusOr<FileDescriptor> LockFolder(const FileDescriptor& folder, const st
                                           std::string_view name) {
   const std::string lock_path = path + "/" + std::string(name);
   FileDescriptor lock(
-      openat(folder.get(), std::string(name).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666));
+      openat(folder.get(), std::string(name).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!lock.valid()) return PosixError(lock_path, "open", errno);
   if (RetryInterrupted([&] { return flock(lock.get(), LOCK_EX | LOCK_NB); }) != 0) {
     if (errno != EWOULDBLOCK) return PosixError(lock_path, "flock", errno);

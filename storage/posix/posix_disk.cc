@@ -103,7 +103,7 @@ absl::StatusOr<std::unique_ptr<PosixDisk>> PosixDisk::Open(const std::string& fo
 absl::StatusOr<std::unique_ptr<File>> PosixDisk::Open(std::string_view name, OpenMode mode) {
   RETURN_IF_ERROR(CheckName(name));
   FileDescriptor fd(RetryInterrupted(
-      [&] { return openat(impl_->folder(), std::string(name).c_str(), OpenFlags(mode), 0666); }));
+      [&] { return openat(impl_->folder(), std::string(name).c_str(), OpenFlags(mode), 0600); }));
   if (!fd.valid()) return PosixError(impl_->PathOf(name), "open", errno);
   return std::make_unique<PosixFile>(&impl_->threads(), &impl_->readers(), std::move(fd),
                                      impl_->PathOf(name));

@@ -8,8 +8,8 @@ paxosstore_test(network_tcp_conformance_test
   SOURCES network_tcp_test.cc
   LIBRARIES net_asio net_system net_transport core_replica sim_base
   LABELS conformance)
-paxosstore_test(stream_sim_conformance_test SOURCES stream_sim_test.cc LIBRARIES core_streams sim_system LABELS conformance)
-paxosstore_test(stream_tcp_conformance_test SOURCES stream_tcp_test.cc LIBRARIES net_system LABELS conformance)
+paxosstore_test(stream_sim_conformance_test SOURCES stream_sim_test.cc LIBRARIES core_streams net_tls_stream sim_system LABELS conformance)
+paxosstore_test(stream_tcp_conformance_test SOURCES stream_tcp_test.cc LIBRARIES net_system net_tls_stream LABELS conformance)
 add_subdirectory(engine)
 paxosstore_test(file_system_conformance_test SOURCES file_system_conformance_test.cc
   LIBRARIES core_files net_system sim_system LABELS conformance)

@@ -2,6 +2,8 @@
 // instantiate the suite with a type that has this function, which calls `test` in a process:
 //
 //   static void Run(const std::function<void(System&)>& test);
+//
+// If the type also has `static TlsFiles Files()`, the connection of each test uses TLS.
 #ifndef PAXOSSTORE_TESTS_CONFORMANCE_STREAM_CONFORMANCE_H_
 #define PAXOSSTORE_TESTS_CONFORMANCE_STREAM_CONFORMANCE_H_
 
@@ -23,6 +25,7 @@ class StreamConformance : public testing::Test {
   static void Try(void (*test)(StreamTrial&)) {
     World::Run([test](System& system) {
       StreamTrial trial(system);
+      if constexpr (requires { World::Files(); }) trial.UseTls(World::Files());
       test(trial);
     });
   }
@@ -41,7 +44,7 @@ TYPED_TEST_P(StreamConformance, TheEndComesAfterAllBytesAndStays) {
   this->Try([](StreamTrial& t) {
     ASSERT_EQ(t.dialled->TryWrite("hello").value_or(0), 5u);
     t.dialled.reset();
-    EXPECT_TRUE(t.RunUntil([&] { return t.accepted->unread_bytes() == 5; }));
+    EXPECT_TRUE(t.RunUntil([&] { return t.HasUnread(5); }));
     EXPECT_EQ(t.Read(*t.accepted, 1).value_or("failed"), "h");
     EXPECT_EQ(t.ReadToEnd(*t.accepted).value_or("failed"), "ello");
     EXPECT_EQ(t.Read(*t.accepted).value_or("failed"), "");
@@ -83,6 +86,17 @@ TYPED_TEST_P(StreamConformance, APeerThatDoesNotReadStopsTheWriter) {
   });
 }
 
+TYPED_TEST_P(StreamConformance, AFullSendBufferIsDeliveredAfterDestruction) {
+  this->Try([](StreamTrial& t) {
+    size_t sent = 0;
+    while (const size_t written = t.dialled->TryWrite(std::string(100'000, 'x')).value())
+      sent += written;
+    EXPECT_GT(t.dialled->unacknowledged_bytes(), 0u);
+    t.dialled.reset();
+    EXPECT_EQ(t.ReadToEnd(*t.accepted).value_or("failed").size(), sent);
+  });
+}
+
 TYPED_TEST_P(StreamConformance, AResetFailsBothEndsForGood) {
   this->Try([](StreamTrial& t) {
     char byte;
@@ -115,7 +129,7 @@ TYPED_TEST_P(StreamConformance, NothingCompletesAfterItsObjectIsDestroyed) {
   this->Try([](StreamTrial& t) {
     const auto waiting = t.Connect(t.listener->port());
     ASSERT_EQ(t.dialled->TryWrite("x").value_or(0), 1u);
-    ASSERT_TRUE(t.RunUntil([&] { return t.accepted->unread_bytes() == 1; }));
+    ASSERT_TRUE(t.RunUntil([&] { return t.HasUnread(1); }));
     auto token = std::make_shared<int>();
     const auto never = [&token] { return [token](auto) { ADD_FAILURE() << "a completion ran"; }; };
     char byte;
@@ -206,7 +220,8 @@ TYPED_TEST_P(StreamConformance, AnAdoptedStreamCompletesOnItsNewLoop) {
 
 REGISTER_TYPED_TEST_SUITE_P(StreamConformance, BothEndsKnowTheAddresses,
                             TheEndComesAfterAllBytesAndStays, ReadingGoesOnAfterShutdownWrite,
-                            APeerThatDoesNotReadStopsTheWriter, AResetFailsBothEndsForGood,
+                            APeerThatDoesNotReadStopsTheWriter,
+                            AFullSendBufferIsDeliveredAfterDestruction, AResetFailsBothEndsForGood,
                             WritingToAClosedEndResetsTheConnection,
                             NothingCompletesAfterItsObjectIsDestroyed,
                             TheBufferOfADestroyedStreamIsLeftAlone, ACompletionMayDestroyItsObject,

@@ -3,6 +3,7 @@
 
 #include "sim/machines/simulation.h"
 #include "sim/system/computer.h"
+#include "sim/system/sim_tls.h"
 #include "tests/conformance/stream_conformance.h"
 
 namespace paxosstore {
@@ -28,6 +29,49 @@ struct SimulatedProcess {
 };
 
 INSTANTIATE_TYPED_TEST_SUITE_P(Sim, StreamConformance, SimulatedProcess);
+
+struct SimulatedTls : SimulatedProcess {
+  static TlsFiles Files() {
+    return {{"node.crt", sim::SimCertificate{"ca", "key", "uri"}.Text()},
+            {"node.key", "key"},
+            {"ca.crt", "ca"},
+            true};
+  }
+};
+
+INSTANTIATE_TYPED_TEST_SUITE_P(SimTls, StreamConformance, SimulatedTls);
+
+// Puts TLS over the accepted end only, and returns what a Read there yields within a minute.
+std::string ReadAtTlsServer(System& system, const std::string& refusal, const std::string& sent) {
+  StreamTrial t(system);
+  t.tls = system.NewTlsContext(SimulatedTls::Files()).value();
+  char byte;
+  net::TlsStream server(std::move(t.accepted), t.loop.get(),
+                        {[&] { return t.tls->NewServer(false); }, refusal});
+  std::string result = "nothing";
+  server.Read({&byte, 1}, [&](absl::StatusOr<size_t> size) {
+    result = size.ok() ? std::string(&byte, *size) : std::string(size.status().message());
+  });
+  for (std::string_view rest = sent; !rest.empty() && result == "nothing";
+       t.RunFor(Milliseconds(10)))
+    rest.remove_prefix(t.dialled->TryWrite(rest).value());
+  t.RunFor(Seconds(60));
+  return result;
+}
+
+TEST(TlsStream, AServerLimitsIdleAndHostileClients) {
+  SimulatedProcess::Run([](System& system) {
+    using testing::HasSubstr;
+    const std::string record(1, kTlsHandshakeRecord);
+    EXPECT_EQ(ReadAtTlsServer(system, "", "PING"), "P");
+    EXPECT_EQ(ReadAtTlsServer(system, "", ""), "nothing");
+    EXPECT_THAT(ReadAtTlsServer(system, "no", "PING"), HasSubstr("does not use TLS"));
+    EXPECT_THAT(ReadAtTlsServer(system, "no", ""), HasSubstr("in time"));
+    EXPECT_THAT(ReadAtTlsServer(system, "", record), HasSubstr("in time"));
+    EXPECT_THAT(ReadAtTlsServer(system, "", record + std::string(70'000, '\xff')),
+                HasSubstr("without data"));
+  });
+}
 
 }  // namespace
 }  // namespace paxosstore

@@ -13,6 +13,7 @@
 #include "absl/functional/function_ref.h"
 #include "core/base/check.h"
 #include "core/runtime/system.h"
+#include "net/tls/tls_stream.h"
 
 namespace paxosstore {
 
@@ -25,6 +26,25 @@ struct StreamTrial {
     accepted = Await<std::unique_ptr<Stream>>([&](auto done) {
                  listener->Accept(std::move(done));
                }).value();
+  }
+
+  // Puts mutual TLS over both ends, and completes the handshake.
+  void UseTls(const TlsFiles& files) {
+    tls = system.NewTlsContext(files).value();
+    dialled =
+        std::make_unique<net::TlsStream>(std::move(dialled), loop.get(), tls->NewClient(kHost));
+    accepted = std::make_unique<net::TlsStream>(
+        std::move(accepted), loop.get(),
+        net::TlsStream::ServerRole{[this] { return tls->NewServer(/*mutual=*/true); }});
+    bool is_open = false;
+    accepted->WaitWritable([&](absl::Status status) { is_open = status.ok(); });
+    const bool completed = RunUntil([&] { return is_open; });
+    CHECK_MSG(completed, "the TLS handshake has failed");
+  }
+
+  // Returns whether `bytes` bytes of data wait at the accepted end. TLS adds its overhead.
+  bool HasUnread(size_t bytes) const {
+    return tls == nullptr ? accepted->unread_bytes() == bytes : accepted->unread_bytes() > bytes;
   }
 
   void RunFor(Duration length) {
@@ -79,6 +99,7 @@ struct StreamTrial {
 
   System& system;
   const std::unique_ptr<EventLoop> loop;
+  std::unique_ptr<TlsContext> tls;
   std::unique_ptr<Listener> listener;
   std::unique_ptr<Stream> dialled, accepted;
 };

@@ -22,7 +22,7 @@ TEST(NodeErrorsTest, HelpTeachesAndVersionIsSaid) {
   EXPECT_THAT(help.log(), HasSubstr("nodes { id: 1"));
   NodeProcess version({"--version"});
   EXPECT_EQ(version.Wait(), 0);
-  EXPECT_THAT(version.log(), HasSubstr("paxosstored 0."));
+  EXPECT_THAT(version.log(), HasSubstr("paxosstored 1."));
   NodeProcess usage({"--bogus"});
   EXPECT_EQ(usage.Wait(), 2);
 }

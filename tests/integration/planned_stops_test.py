@@ -99,14 +99,28 @@ class PlannedStops(MachinesTest):
         self.wait_until(lambda: "finishing the requests in progress" in self.nodes.log(1))
         return client
 
+    def accepts_clients(self, node):
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", self.port(node))) == 0
+
+    def test_a_busy_client_gets_no_error_and_a_reply_to_all_that_was_done(self):
+        self.begin()
+        client = Looper(self.port(1), lambda _: [("INCR", "n")])
+        self.wait_until(lambda: client.done)
+        self.nodes.stop(1)
+        client.finish()
+        self.assertEqual(client.errors, [])
+        self.assertEqual(self.nodes.ask(2, ("GET", "n")), [str(len(client.done))])
+
     def test_replies_wait_for_a_slow_client(self):
         self.begin()
         client = self.stop_with_unread_replies()
+        self.wait_until(lambda: not self.accepts_clients(1))
         time.sleep(0.5)
         client.sendall(resp.encode(("SET", "late", 1)))
         replies = client.makefile("rb").read()
         self.assertEqual(replies.count(LARGE.encode()), 20)
-        self.assertRegex(replies[-100:].decode(), "not done: this node is shutting down")
+        self.assertTrue(replies.endswith(b"x\r\n"), "the late command gets no reply")
         self.assertEqual(self.nodes.running.pop(1).wait(TIMEOUT), 0)
         self.assertEqual(self.nodes.ask(2, ("EXISTS", "late")), [0])
 

@@ -131,6 +131,33 @@ class PubSub(unittest.TestCase):
         self.assertIn("disconnected_subscribers:1", other.call("INFO", "stats"))
         self.assertIn("disconnected 1 subscriber(s): this node cannot reach a quorum", self.nodes.log(1))
 
+    def await_count(self, client, count):
+        self.wait_until(lambda: client.call("PUBSUB", "NUMSUB", "news") == ["news", count])
+
+    def test_counts_follow_clients_and_nodes_that_come_and_go(self):
+        self.start(1, 2, 3)
+        first, _, _ = (self.subscribe(number) for number in (2, 2, 3))
+        self.await_count(self.connect(1), 3)
+        self.nodes.kill(1)
+        self.start(1)
+        client = self.connect(1)
+        self.await_count(client, 3)
+        self.assertEqual(client.call("PUBLISH", "news", "x"), 3)
+        first.close()
+        self.await_count(client, 2)
+        self.nodes.kill(3)
+        self.await_count(client, 1)
+
+    def test_a_paused_node_blocks_no_subscriber_and_learns_the_counts_later(self):
+        for number in (1, 2, 3):
+            self.add_settings(number, "peers { silent_heartbeats: 600 }")
+        self.start(1, 2, 3)
+        self.nodes.pause(3)
+        self.subscribe(2)
+        self.await_count(self.connect(1), 1)
+        self.nodes.running[3].send_signal(signal.SIGCONT)
+        self.await_count(self.connect(3), 1)
+
     def start_beside_older(self):
         """Node 1 has the older program."""
         if self.older is None:

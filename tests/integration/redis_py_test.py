@@ -94,7 +94,7 @@ class RedisPy(RealNodesTest):
             listener.subscribe("news")
             listener.psubscribe("ne*")
             self.assertEqual([listener.get_message(timeout=TIMEOUT)["type"] for _ in range(2)], ["subscribe", "psubscribe"])
-        self.assertEqual(self.one.pubsub_numsub("news"), [("news", 1)])
+        self.assertEqual(self.one.pubsub_numsub("news"), [("news", 2)])
         self.one.publish("news", "hello")
         for listener in listeners:
             heard = {}

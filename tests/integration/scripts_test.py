@@ -8,13 +8,16 @@ import hashlib
 import os
 import sys
 import tempfile
+import time
 import unittest
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
+from live import resp  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
+from timeouts import TIMEOUT  # noqa: E402
 
 # Reads, and writes what depends on it: two of them that overlap would give the same number twice.
 NEXT = """local n = tonumber(redis.call('GET', KEYS[1]) or '0') + 1
@@ -59,6 +62,33 @@ class Scripts(unittest.TestCase):
         self.assertEqual(self.nodes.ask(1, ("SCRIPT", "LOAD", NEXT), call), [name, 1])
         self.assertIn("NOSCRIPT", str(self.nodes.try_once(2, call)[0]))
         self.assertEqual(self.nodes.ask(2, ("EVAL", NEXT, *call[2:]), call), [2, 3])
+
+
+class Messages(unittest.TestCase):
+    def test_a_request_publishes_once_wherever_it_is_sent_and_retried(self):
+        folder = tempfile.TemporaryDirectory(prefix="scripts-")
+        self.addCleanup(folder.cleanup)
+        # Three of these nodes have no replica of the key, and forward its requests.
+        nodes = RealNodes(Scripts.binary, folder.name, settings='store { segment_size: "1MiB" }', count=6)
+        self.addCleanup(nodes.end)
+        nodes.start(*nodes.numbers)
+        script = ("EVAL", "local n = redis.call('incr', KEYS[1]) redis.call('publish', 'c', n) return n", 1, "k")
+        nodes.await_tokens()
+        for node in nodes.numbers:
+            nodes.await_down(node)
+            nodes.ask(node, ("GET", "k"))
+        with resp.Client(nodes.node(1).port, timeout=TIMEOUT) as subscriber:
+            subscriber.call("SUBSCRIBE", "c")
+            for node in nodes.numbers:
+                other = node % 6 + 1
+                once = ("CLIENT", "ONCE", node, 1, int(time.time() * 1e6))
+                transaction = (("MULTI",), ("SET", "{k}other", 1), script, ("PUBLISH", "c", "plain"), ("EXEC",))
+                self.assertEqual(nodes.try_once(node, script), [2 * node - 1])
+                self.assertEqual(nodes.try_once(node, once, *transaction)[-1][:2], ["OK", 2 * node])
+                self.assertEqual([subscriber.receive()[2] for _ in range(3)], [str(2 * node - 1), str(2 * node), "plain"])
+                retry = nodes.try_once(other, (*once, "AGAIN"), *transaction, ("PUBLISH", "c", "end"))
+                self.assertEqual(retry[-2], ["OK", 2 * node, 0])
+                self.assertEqual(subscriber.receive()[2], "end")
 
 
 if __name__ == "__main__":

@@ -254,8 +254,9 @@ class ThreeNodes(ThreadsTest):
         publishers, listeners = self.log_in_at_each_thread(1), self.log_in_at_each_thread(2)
         for client in listeners:
             client.call("SUBSCRIBE", "news")
+        self.until(lambda: publishers[0].call("PUBSUB", "NUMSUB", "news") == ["news", THREADS])
         for i, client in enumerate(publishers * 10):
-            self.assertEqual(client.call("PUBLISH", "news", i), 0)
+            self.assertEqual(client.call("PUBLISH", "news", i), THREADS)
         for client in listeners:
             self.assertEqual(take(client, 40), [["message", "news", str(i)] for i in range(40)])
         for node in (1, 2):

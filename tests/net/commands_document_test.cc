@@ -22,25 +22,40 @@ error texts are those of Redis 7.0, in RESP2 and RESP3. `COMMAND DOCS` tells the
 
 Each key, or all keys that share a `{tag}`, is one object, on which the nodes agree entry by entry. A command is atomic,
 and linearizable: it sees every write that was answered before it began. A command on keys with different tags is refused
-with `CROSSSLOT`, unless the table says otherwise.
+with `CROSSSLOT`, unless the table says otherwise. A [declared prefix or database](SINGLE_OBJECTS.md) is one object too, and
+what this page says about a tag applies to it.
 
 These differences from Redis concern several commands:
 
 - **Pipelines** keep their order within each object. Commands on different objects run side by side, so other clients may
   see the later one first. For all clients that send before they read, a node holds up to 256 MiB of commands.
 - **A subscriber is disconnected** when its node finds that messages from another node are missing, or loses its majority.
-  Without a majority, `SUBSCRIBE` and `PSUBSCRIBE` answer `CLUSTERDOWN` ([details](OPERATIONS.md#pubsub)).
+  Without a majority, `SUBSCRIBE`, `PSUBSCRIBE` and `SSUBSCRIBE` answer `CLUSTERDOWN` ([details](OPERATIONS.md#pubsub)).
+- **`PUBLISH`, `SPUBLISH` and `PUBSUB` count the subscribers of all nodes**, as if the cluster were one Redis server
+  ([details](OPERATIONS.md#counts-of-subscribers)).
 - **`WATCH`** on a collection, or on a key without a tag, takes any write to its object for a change. A string or missing
-  key with a tag is compared by its value: a change that was undone is not seen.
+  key with a tag is compared by its value: a change that was undone is not seen. A
+  [declared object](SINGLE_OBJECTS.md#what-it-costs) watches most collections exactly.
 - **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work
   at every node and never expire. A scan ends, and returns each element that is there all the time exactly once. A number
   outside the command's range of cursors gets `ERR invalid cursor`.
 - **Each call of `HSCAN` reads the whole hash**, in pieces, and `SCAN` does the same with a `{tag}` of more than 1,000 keys.
   To limit that work, their pages grow beyond `COUNT`: from some 3,000 elements on, up to a sixteenth of them or 32 MiB.
-- `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI` or in a script.
+- `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI`.
+- **Scripts** can call all commands on the keys of their object, and `PUBLISH`, `SPUBLISH`, `TIME`, `PING` and `ECHO`. A blocking
+  command returns at once. `KEYS` and `SCAN` list only the script's object, so their pattern must begin with its `{tag}` or its
+  declared prefix, unless the object is a whole database. A call of `SCAN` or `HSCAN` in a script reads all names and returns up
+  to 4,096, or `COUNT` if that is more; its cursor is valid only in scripts. The libraries `cjson`, `cmsgpack`, `struct` and `bit`
+  are there. `load`, `redis.acl_check_cmd` and the debugger are not, and `redis.log` writes nothing. RESP3 clients get a script's
+  booleans as integers, and its big numbers and verbatim strings as plain strings.
+- **The messages of a script or transaction** are sent by the client's node, once the entry is chosen. So `PUBLISH` in a script
+  returns 0. A script can publish up to 10 MiB. If the reply is `UNKNOWN` or that node crashes, the writes may take effect
+  without the messages. A retry with `CLIENT ONCE` that finds its writes done sends no messages. A script without keys,
+  and a transaction without writes, are not remembered, so their retries publish again. Messages count as part of a remembered reply,
+  so large ones make the object forget requests sooner.
 - **A script that one of this store's limits ends has no effect.** Inside `MULTI` its reply is the error, and the other
-  commands take effect. This includes a script that ends at a key of another `{tag}`, or at a command such as `PUBLISH`
-  that scripts cannot use here. After an error that the script raises itself, its earlier writes stay, as in Redis.
+  commands take effect. This includes a script that ends at a key of another `{tag}`, or at a command such as `DBSIZE`
+  that scripts cannot use here. After an error that the script raises itself, its earlier writes and messages stay, as in Redis.
 - **Each script gets a fresh random seed and a time of its own.** `TIME` stands still within a script. Its microseconds
   strictly increase among the scripts on one object, at whichever node they run (from data format 13 on). For this the
   object stores the time, so a script that calls `TIME` counts as a write to the object, also for `WATCH` and also with

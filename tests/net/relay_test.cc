@@ -99,6 +99,21 @@ TEST_F(RelayTest, ABrokenConnectionNeitherLosesNorRepeatsMessages) {
   EXPECT_THAT(seen_, ElementsAre("a", "b", "c"));
 }
 
+TEST_F(RelayTest, AShardMessageKeepsItsKindAcrossSegmentsAndRetransmissions) {
+  using enum SubscriptionKind;
+  const std::vector kinds = {kShardChannel, kChannel, kShardChannel, kShardChannel, kChannel};
+  for (const SubscriptionKind kind : kinds)
+    outbox_.Append("c", std::string(40'000, 'x'), now_, kind);
+  std::vector<SubscriptionKind> received;
+  const auto take = [&](const RelaySegment& segment) {
+    for (const auto& each : inbox_.Receive(segment).publications) received.push_back(each.kind);
+  };
+  take(TakeSegments().at(0));
+  outbox_.OnConnected(kPeer, now_);
+  for (const RelaySegment& segment : TakeSegments()) take(segment);
+  EXPECT_EQ(received, kinds);
+}
+
 TEST_F(RelayTest, AGapIsSeenEvenIfNothingIsPublishedAfterIt) {
   Exchange();
   outbox_.OnDisconnected(kPeer);

@@ -64,5 +64,19 @@ TEST(ReplyQueue, AMessageNeverComesIntoTheMiddleOfAReply) {
   EXPECT_EQ(queue.ready_bytes(), 0u);
 }
 
+TEST(HeldPushes, FollowTheirSlotAndPrecedeLaterReplies) {
+  ReplyQueue queue;
+  std::string out;
+  const ReplyQueue::Ticket held = queue.Reserve(RespVersion::kResp2, /*silent=*/true);
+  queue.Push("a", out);
+  queue.HoldPushes();
+  queue.Push("b", out);
+  queue.Fill(queue.Reserve(RespVersion::kResp2, /*silent=*/false), model::Reply::Ok(), out);
+  EXPECT_EQ(out, "a");
+  queue.Fill(held, model::Reply::Ok(), out);
+  queue.Push("c", out);
+  EXPECT_EQ(out, "ab+OK\r\nc");
+}
+
 }  // namespace
 }  // namespace paxosstore::net

@@ -44,6 +44,31 @@ TEST_F(ServerTest, InResp3MessagesAreToldFromReplies) {
                    ">3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\nx\r\n:1\r\n_\r\n"));
 }
 
+TEST_F(ServerTest, ShardChannelsAreSeparateFromChannelsAndPatterns) {
+  auto wire = Connect(), other = Connect();
+  ASSERT_TRUE(Says(*wire, "PSUBSCRIBE *\r\nSSUBSCRIBE a b\r\nSUBSCRIBE a\r\nSUNSUBSCRIBE b\r\n",
+                   "*3\r\n$10\r\npsubscribe\r\n$1\r\n*\r\n:1\r\n"
+                   "*3\r\n$10\r\nssubscribe\r\n$1\r\na\r\n:1\r\n"
+                   "*3\r\n$10\r\nssubscribe\r\n$1\r\nb\r\n:2\r\n"
+                   "*3\r\n$9\r\nsubscribe\r\n$1\r\na\r\n:2\r\n"
+                   "*3\r\n$12\r\nsunsubscribe\r\n$1\r\nb\r\n:1\r\n"));
+  wire->got.clear();
+  EXPECT_TRUE(Says(
+      *other, "SPUBLISH a x\r\nSPUBLISH b x\r\nPUBSUB SHARDCHANNELS\r\nPUBSUB SHARDNUMSUB a\r\n",
+      ":1\r\n:0\r\n"
+      "*1\r\n$1\r\na\r\n"
+      "*2\r\n$1\r\na\r\n:1\r\n"));
+  EXPECT_EQ(wire->got, "*3\r\n$8\r\nsmessage\r\n$1\r\na\r\n$1\r\nx\r\n");
+}
+
+TEST_F(ServerTest, ASubscriptionWithTooLongANameIsRefusedAsAWhole) {
+  auto wire = Connect();
+  EXPECT_TRUE(Says(*wire,
+                   "*3\r\n$9\r\nSUBSCRIBE\r\n$1\r\na\r\n$65537\r\n" + std::string(65537, 'x') +
+                       "\r\nPUBLISH a x\r\n",
+                   "-ERR cannot subscribe to a channel or pattern of more than 64 KiB\r\n:0\r\n"));
+}
+
 TEST_F(ServerTest, PublishWaitsForTheEarlierCommandsOfItsConnection) {
   auto subscriber = Connect(), publisher = Connect();
   ASSERT_TRUE(Says(*subscriber, "SUBSCRIBE c\r\n", "*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n"));

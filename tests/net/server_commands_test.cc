@@ -20,7 +20,9 @@ TEST_F(ServerTest, ConnectionCommandsAnswerAsRedisDoes) {
   EXPECT_TRUE(Says(*wire, "PING a b\r\n", "-ERR wrong number of arguments for 'ping' command\r\n"));
   EXPECT_TRUE(Says(*wire, "ECHO x\r\n", "$1\r\nx\r\n"));
   EXPECT_TRUE(Says(*wire, "SELECT 0\r\n", "+OK\r\n"));
-  EXPECT_TRUE(Says(*wire, "SELECT 1\r\n", "-ERR DB index is out of range\r\n"));
+  EXPECT_TRUE(Says(*wire, "SELECT 1\r\n",
+                   "-ERR DB index is out of range: the nodes' configuration lacks single_objects { "
+                   "databases: 1 }\r\n"));
   EXPECT_TRUE(Says(*wire, "SELECT x\r\n", "-ERR invalid DB index\r\n"));
   EXPECT_TRUE(Says(*wire, "AUTH default x\r\n", "+OK\r\n"));
   EXPECT_TRUE(Says(*wire, "AUTH me x\r\n",
@@ -203,7 +205,8 @@ TEST_F(ServerTest, KeysOfSeveralObjectsAreRefused) {
   for (const std::string command : {"MSET a 1 b 2", "RPOPLPUSH a b", "SINTERSTORE a b c"}) {
     EXPECT_TRUE(Says(*wire, command + "\r\n",
                      "-CROSSSLOT Keys in request don't hash to the same slot: give all of them the "
-                     "same {tag}\r\n"));
+                     "same {tag}, or declare their prefix or database in single_objects in the "
+                     "nodes' configuration\r\n"));
   }
   EXPECT_TRUE(Says(*wire, "MSET {t}a 1 {t}b 2\r\n", "+OK\r\n"));
   EXPECT_TRUE(Says(*wire, "DEL {t}a {t}b {t}c\r\n", ":2\r\n"));

@@ -29,7 +29,8 @@ TEST_F(ServerTest, NothingOfABrokenTransactionIsDone) {
       Says(*wire, "MULTI\r\nSET a 1\r\nDISCARD\r\nGET a\r\n", "+OK\r\n+QUEUED\r\n+OK\r\n$-1\r\n"));
   EXPECT_TRUE(Says(*wire, "MULTI\r\nSET a 1\r\nSET b 1\r\nEXEC\r\nGET a\r\n",
                    "+OK\r\n+QUEUED\r\n+QUEUED\r\n-CROSSSLOT Keys in request don't hash to the same "
-                   "slot: give all of them the same {tag}\r\n$-1\r\n"));
+                   "slot: give all of them the same {tag}, or declare their prefix or database in "
+                   "single_objects in the nodes' configuration\r\n$-1\r\n"));
   EXPECT_TRUE(Says(*wire, "EXEC\r\nDISCARD\r\n",
                    "-ERR EXEC without MULTI\r\n-ERR DISCARD without MULTI\r\n"));
   EXPECT_TRUE(Says(*wire, "MULTI\r\nMULTI\r\nWATCH a\r\nEXEC\r\n",
@@ -52,7 +53,8 @@ TEST_F(ServerTest, AWatchedKeyThatChangesStopsTheTransaction) {
       << "also if nothing else asks the store";
   EXPECT_TRUE(Says(*one, "WATCH elsewhere\r\nMULTI\r\nGET {t}a\r\nEXEC\r\n",
                    "+OK\r\n+OK\r\n+QUEUED\r\n-CROSSSLOT Keys in request don't hash to the same "
-                   "slot: give all of them the same {tag}\r\n"));
+                   "slot: give all of them the same {tag}, or declare their prefix or database in "
+                   "single_objects in the nodes' configuration\r\n"));
 }
 
 TEST_F(ServerTest, NoMistakeLeavesATransactionUnguarded) {

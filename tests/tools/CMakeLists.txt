@@ -16,5 +16,6 @@ paxosstore_test(tools_command_line_test SOURCES command_line_test.cc LIBRARIES t
 paxosstore_test(paxsim_commands_test SOURCES paxsim_commands/commands_test.cc LIBRARIES paxsim_commands LABELS unit)
 add_subdirectory(bench)
 add_subdirectory(campaigns)
+add_subdirectory(packaging)
 add_subdirectory(paxosctl)
 add_subdirectory(paxsim)

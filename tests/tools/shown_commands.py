@@ -65,8 +65,9 @@ def documents():
 
 
 def all_sessions():
-    """Returns the sessions of all documents, except that of the tutorial, which tests/sim/examples repeats."""
-    found = [session for path, text in documents() for session in sessions_of(path, text) if not path.startswith("sim/examples/tutorial/")]
+    """Returns the sessions of all documents, except those that tests/sim/examples and tests/tools/packaging repeat."""
+    elsewhere = ("sim/examples/tutorial/", "docs/INSTALL.md")
+    found = [session for path, text in documents() for session in sessions_of(path, text) if not path.startswith(elsewhere)]
     return [session for session in found if session.steps]
 
 

@@ -192,6 +192,12 @@ std::optional<int> CommandLine::Parse(Console& console, const std::vector<std::s
 
 int CommandLine::Run(Console& console, const std::vector<std::string>& arguments) {
   if (const std::optional<int> code = Parse(console, arguments)) return *code;
+  return RunParsed();
+}
+
+void CommandLine::ShareOptions() { parsed_->app.fallthrough(); }
+
+int CommandLine::RunParsed() {
   for (const auto& [app, work] : parsed_->work) {
     if (app->parsed()) return work();
   }

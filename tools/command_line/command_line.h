@@ -132,6 +132,10 @@ class CommandLine : public CliCommand {
   std::optional<int> Parse(Console& console, const std::vector<std::string>& arguments);
   // Parses the arguments, runs the command that they select, and returns the program's exit code.
   int Run(Console& console, const std::vector<std::string>& arguments);
+  // Runs the command that an earlier Parse has selected, and returns the program's exit code.
+  int RunParsed();
+  // Allows the program's own options also after the subcommands that are added from now on.
+  void ShareOptions();
   // Prints that `argument` is invalid because of `why`, as Parse would, and returns kBadUsage.
   int Refuse(Console& console, const std::string& argument, const std::string& why);
 

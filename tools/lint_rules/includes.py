@@ -71,8 +71,8 @@ MAY_INCLUDE = {
     "sim/store/guest": ("core", "storage", "sim", "net/node/settings"),
     # The judge of whole nodes knows their configuration format and RESP, and none of their code.
     "sim/store/nodes": (*_SIM, "net/node/config.pb.h", "net/node/settings"),
-    "sim/store/clients": (*_SIM, "net/resp"),
-    "sim/store/operator": (*_SIM, "net/resp"),
+    "sim/store/clients": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
+    "sim/store/operator": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
     "sim/store/subject": (*_SIM, "sim/os", "sim/campaign"),
     "sim/store/bugs": (*_SIM, "sim/os", "sim/campaign", "sim/store/subject"),
     "sim/store/real": (*_SIM, "sim/os", "sim/campaign", "net"),

@@ -36,6 +36,7 @@ class Node:
     def configure(self, members, settings=config.SMALL_SEGMENTS, name="local"):
         os.makedirs(self.folder, exist_ok=True)
         with open(self.config_file, "w", encoding="utf-8") as file:
+            os.fchmod(file.fileno(), 0o600)  # The settings may contain password hashes.
             file.write(config.text(self, members, name, settings))
 
     def launch(self, binary, flags=(), detached=True):

@@ -25,7 +25,8 @@ constexpr char kBackupFooter[] = R"(
 
 The backup holds every write that was acknowledged before it began. All keys of one {tag} are read atomically;
 different objects are read at different times. An object above 192 MiB that keeps changing is reported and left out.
-If a node fails, another one is asked. A password is taken from REDISCLI_AUTH.
+If a node fails, another one is asked.
+If the nodes have users, put an administrator's name into PAXOSCTL_USER and the password into REDISCLI_AUTH.
 
 Exit codes: 0 done, 1 done, but the reported objects are missing, 2 failed, and no file was created.)";
 

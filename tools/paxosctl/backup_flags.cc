@@ -25,6 +25,7 @@ absl::StatusOr<StoreClientOptions> ClientOptionsFor(System& system, const Backup
     const NodeConfig::Node node = view.Where(id);
     if (id != view.self()) options.nodes.push_back({node.host, node.resp_port});
   }
+  options.user = NodeUser(system);
   options.password = NodePassword(system).value_or("");
   options.timeout = Seconds(flags.timeout_s);
   options.attempts_max = 100;

@@ -15,6 +15,7 @@
 #include "net/node/config.pb.h"
 #include "net/node/secret_file.h"
 #include "net/node/settings/text_file.h"
+#include "net/tls/node_tls.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 
@@ -26,6 +27,7 @@ constexpr char kUnprovenLine[] = "unproven\n";
 struct NewMachine {
   bool replaces = false;
   std::string address, token_file, host, zone, data_dir, out;
+  std::optional<std::string> certificate_file, key_file;
   uint32_t id = 0;
   std::optional<uint16_t> peer_port, resp_port, metrics_port;
 };
@@ -96,6 +98,9 @@ std::string ConfigOf(const NewMachine& machine, const NodeConfig& model, const s
   if (message.has_resp() && !is_any(model.resp_listen)) message.mutable_resp()->clear_listen();
   if (message.has_peers() && !is_any(model.peer_listen)) message.mutable_peers()->clear_listen();
   if (message.has_peers()) message.mutable_peers()->clear_secret_file();
+  if (machine.certificate_file)
+    message.mutable_tls()->set_certificate_file(*machine.certificate_file);
+  if (machine.key_file) message.mutable_tls()->set_key_file(*machine.key_file);
   std::vector<NodeConfig::Node> nodes;
   for (const NodeId node : survey.Members()) {
     if (node != NodeId(machine.id) && !survey[node].node.host.empty())
@@ -135,6 +140,9 @@ absl::Status WriteSecret(System& system, const NodeConfig& config, const std::st
 }
 
 absl::StatusOr<int> WriteFiles(System& system, const NewMachine& machine) {
+  // The error about a missing file would print the token.
+  if (machine.token_file.starts_with(kTokenBegins))
+    return absl::InvalidArgumentError("--token: give the path of the file, not the token itself");
   ASSIGN_OR_RETURN(const std::string line, ReadWholeFile(system.files(), machine.token_file));
   const absl::StatusOr<JoinToken> token = ParseJoinToken(line);
   if (!token.ok()) {
@@ -147,6 +155,12 @@ absl::StatusOr<int> WriteFiles(System& system, const NewMachine& machine) {
   RETURN_IF_ERROR(CheckPlace(system, machine, model, survey));
   const std::string text = ConfigOf(machine, model, token->config, survey);
   ASSIGN_OR_RETURN(const NodeConfig config, ParseConfig(system, text, machine.out, std::nullopt));
+  if (const auto tls = net::NodeTls::Load(&system, config.tls, config.self); !tls.ok()) {
+    return absl::FailedPreconditionError(
+        absl::StrFormat("%s\nThe cluster uses TLS. First install a certificate for node %u, its "
+                        "key and the CA's certificate on this machine (docs/TLS.md).",
+                        tls.status().message(), machine.id));
+  }
   RETURN_IF_ERROR(WriteSecret(system, config, token->secret));
   RETURN_IF_ERROR(WriteNewPrivateFile(system, machine.out, text));
   Print(system, "%s: made. Next:\n  paxosstored --config %s\n", machine.out,
@@ -157,6 +171,7 @@ absl::StatusOr<int> WriteFiles(System& system, const NewMachine& machine) {
   } else {
     Print(system, "  paxosctl cluster add %s %s\n", machine.address, AddressOf(config.Self()));
   }
+  if (system.client_tls() != nullptr) Print(system, "Give paxosctl the same TLS options as now.\n");
   return kSound;
 }
 
@@ -187,6 +202,11 @@ void AddNewMachine(System& system, const CliCommand& command, bool replaces) {
   command.Number("--peer-port", &machine->peer_port, "The port for the other nodes" + usual, 1);
   command.Number("--resp-port", &machine->resp_port, "For clients" + usual, 1);
   command.Number("--metrics-port", &machine->metrics_port, "For Prometheus, 0: none" + usual);
+  command
+      .Text("--certificate-file", &machine->certificate_file,
+            "Its setting tls.certificate_file" + usual)
+      .Named("FILE");
+  command.Text("--key-file", &machine->key_file, "Its setting tls.key_file" + usual).Named("FILE");
   command.Runs([&system, machine] { return ExitCode(system, WriteFiles(system, *machine)); });
 }
 

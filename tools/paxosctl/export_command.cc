@@ -2,12 +2,14 @@
 #include <algorithm>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_format.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/cluster/declaration_record.h"
 #include "core/model/key_table.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"
@@ -49,6 +51,7 @@ struct Exported {
   uint64_t undecided = 0;
   std::string buffer;  // the commands that have not been printed yet
   bool output_failed = false;
+  uint32_t database = 0;  // the database that the output has selected
 
   void Flush(System& system) {
     if (!system.console().Print(buffer)) output_failed = true;
@@ -94,10 +97,20 @@ absl::Status ExportObject(System& system, NewestObject object, Exported& exporte
   ++exported.objects;
   if (object.state.stored.count > 0) MoveKeysToHead(object.state, object.elements);
   return ForEachCommand(object, [&](const Words& words) {
+    const uint32_t database = DatabaseOfObject(object.name);
+    if (std::exchange(exported.database, database) != database)
+      net::AppendRequest(Words{"SELECT", std::to_string(database)}, exported.buffer);
     net::AppendRequest(words, exported.buffer);
     if (exported.buffer.size() >= kExportBufferBytes) exported.Flush(system);
     ++exported.commands;
   });
+}
+
+absl::StatusOr<DeclaredObjects> AgreedDeclarations(const std::vector<CopiesOfShard>& shards) {
+  ASSIGN_OR_RETURN(const std::optional<NewestObject> object, NewestDeclarations(shards));
+  if (!object.has_value() || object->state.keys.empty()) return DeclaredObjects();
+  const std::string& bytes = object->state.keys.begin()->second.value;
+  return DecodeDeclarationRecord(bytes).value_or(DeclarationRecord()).agreed;
 }
 
 absl::StatusOr<int> Export(System& system, const ExportFlags& flags) {
@@ -116,6 +129,7 @@ absl::StatusOr<int> Export(System& system, const ExportFlags& flags) {
     }
     PrintError(system, "paxosctl: warning: %s\n", kMinorityRisks);
   }
+  ASSIGN_OR_RETURN(const DeclaredObjects declared, AgreedDeclarations(shards));
   for (size_t shard = 0; shard < shards.size(); ++shard) {
     const CopiesOfShard& copies = shards[shard];
     DECISION(kWholeNode, "exports shard {} from {} of {} directories", shard, copies.size(),
@@ -129,6 +143,17 @@ absl::StatusOr<int> Export(System& system, const ExportFlags& flags) {
     const auto write = [&](NewestObject object) {
       // SIGPIPE is ignored, so nothing else ends an export whose reader has gone.
       if (exported.output_failed) return absl::UnavailableError(kCannotWrite);
+      // An object that the declarations have abandoned holds only unacknowledged writes. A minority
+      // may not know the newest declarations.
+      if (!declared.Uses(object.name) && !flags.allow_minority) {
+        if (model::CountKeys(object.state).count > 0) {
+          PrintError(
+              system,
+              "paxosctl: %s: is left out, because the cluster's single_objects do not use it\n",
+              Printable(object.name));
+        }
+        return absl::OkStatus();
+      }
       return ExportObject(system, std::move(object), exported);
     };
     RETURN_IF_ERROR(ForEachNewest(copies, write, &members));

@@ -212,6 +212,10 @@ absl::StatusOr<int> Health(System& system, const std::string& file) {
     may_lose_one = std::ranges::all_of(nodes, [](const auto& node) { return node.info.ok(); });
   DECISION(kWholeNode, "says that {} node may be stopped: {} of {} are healthy (duplicate ids: {})",
            may_lose_one ? "one" : "no", whole, nodes.size(), has_duplicates);
+  if (may_lose_one && nodes.size() == 1) {
+    Print(system, "The only node is healthy. Nothing is served while it is down.\n");
+    return kMayTakeOneDown;
+  }
   if (may_lose_one) {
     Print(system, "The cluster is healthy: any one node may be taken down now.\n");
     return kMayTakeOneDown;

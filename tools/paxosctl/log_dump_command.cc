@@ -66,7 +66,7 @@ class Dump {
     const auto on_record = [&](const storage::RecordView& record, storage::Sequence sequence) {
       if (*left_ == 0) return false;
       const RecordLine line = Describe(record, sequence);
-      if (flags_.key.has_value() && line.object != ObjectOfKey(*flags_.key)) return true;
+      if (flags_.key.has_value() && !BelongsTo(*flags_.key, line.object.value_or(""))) return true;
       --*left_;
       const std::string text = flags_.json ? JsonLine(ToJson(line, shard.folder)) : ToText(line);
       // The dump ends if its output cannot be written, for example into a pipe that `head` has

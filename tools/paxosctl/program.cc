@@ -1,5 +1,6 @@
 #include "tools/paxosctl/program.h"
 
+#include "net/client/tls_client_system.h"
 #include "net/node/version.h"
 #include "tools/paxosctl/commands.h"
 
@@ -51,9 +52,18 @@ Exit codes: 0 done, 1 not finished or a node does not answer (try again), 2 refu
 
 }  // namespace
 
-int RunPaxosctl(System& system, const std::vector<std::string>& arguments) {
+int RunPaxosctl(System& base, const std::vector<std::string>& arguments) {
+  net::TlsClientSystem system(&base);
   CommandLine line(kAbout, "paxosctl");
   line.Version("paxosctl " + FullVersion());
+  bool tls = false;
+  std::string ca_file = system.Environment("PAXOSCTL_CACERT").value_or("");
+  line.Flag("--tls", &tls, "Connect to the nodes with TLS, and verify their certificates");
+  line.Text("--cacert", &ca_file,
+            "The CA certificates to trust instead of the system's; implies --tls.\nDefault: the "
+            "variable PAXOSCTL_CACERT")
+      .Named("FILE");
+  line.ShareOptions();
   const CliCommand log = line.Add("log", "The log of a shard: dump, verify");
   const CliCommand engine = line.Add("engine", "The storage engines of a shard: stats");
   const CliCommand cluster = line.Add(
@@ -71,7 +81,12 @@ int RunPaxosctl(System& system, const std::vector<std::string>& arguments) {
   AddRecover(system, line);
   AddRecoverKeys(system, line);
   line.Footer(kTeach);  // Set last, so that the commands do not inherit the footer.
-  return line.Run(system.console(), arguments);
+  if (const std::optional<int> code = line.Parse(system.console(), arguments)) return *code;
+  if (tls || !ca_file.empty()) {
+    if (const absl::Status enabled = system.EnableTls(ca_file); !enabled.ok())
+      return line.Refuse(system.console(), "--cacert", std::string(enabled.message()));
+  }
+  return line.RunParsed();
 }
 
 }  // namespace paxosstore::admin

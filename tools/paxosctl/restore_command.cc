@@ -2,16 +2,21 @@
 #include <algorithm>
 #include <atomic>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
+#include "absl/strings/match.h"
 #include "absl/strings/str_format.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/cluster/declared_objects.h"
 #include "core/model/object_dump.h"
 #include "net/admin/backup_file.h"
 #include "tools/paxosctl/backup_flags.h"
@@ -28,7 +33,8 @@ constexpr char kRestoreFooter[] = R"(
 
 The checksum of the whole file is verified before anything is written. Each key of the backup replaces the key of
 that name; other keys stay. If a node fails, another one is asked, and no write takes effect twice. If the command
-is interrupted, run it again. Keep clients away until it is done. A password is taken from REDISCLI_AUTH.
+is interrupted, run it again. Keep clients away until it is done.
+If the nodes have users, put an administrator's name into PAXOSCTL_USER and the password into REDISCLI_AUTH.
 
 Exit codes: 0 done, 1 done, but the reported objects are missing from the backup, 2 failed.)";
 
@@ -41,6 +47,7 @@ struct BackupSummary {
   uint64_t objects = 0;
   uint64_t missing = 0;
   uint64_t checksum = 0;
+  std::set<uint32_t> databases;  // the databases other than 0 that have keys
 };
 
 absl::Status MalformedBatch(const BackupObject& object) {
@@ -56,10 +63,43 @@ absl::StatusOr<BackupSummary> VerifyBackup(System& system, const std::string& pa
     for (const std::string& batch : object->batches) {
       if (!model::DecodeBatch(batch).has_value()) return MalformedBatch(*object);
     }
+    const uint32_t database = DatabaseOfObject(object->name);
+    if (database != 0 && !object->batches.empty()) summary.databases.insert(database);
     ++(object->missing ? summary.missing : summary.objects);
     if (object->missing)
       PrintError(system, "paxosctl: %s: is missing from the backup\n", Printable(object->name));
   }
+}
+
+absl::Status WriteTogether(StoreClient& store, const std::vector<StoreClient::Words>& commands) {
+  ASSIGN_OR_RETURN(const Reply reply, store.DoAll(commands));
+  if (reply.kind == Reply::Kind::kError) return absl::AbortedError(reply.text);
+  for (const Reply& of_command : reply.items) {
+    if (of_command.kind == Reply::Kind::kError) return absl::AbortedError(of_command.text);
+  }
+  return absl::OkStatus();
+}
+
+// Writes the keys of a declared prefix to a cluster in which they are several objects.
+absl::Status WriteByTag(StoreClient& store, const std::vector<StoreClient::Words>& commands) {
+  std::map<std::string, std::vector<StoreClient::Words>> by_object;
+  for (const StoreClient::Words& words : commands) {
+    const auto parsed = model::ParseCommand(words);
+    if (const auto* error = std::get_if<Reply>(&parsed)) return absl::DataLossError(error->text);
+    by_object[std::string(ObjectOfKey(std::get<model::Command>(parsed).Key(0)))].push_back(words);
+  }
+  for (const auto& [object, its] : by_object) RETURN_IF_ERROR(WriteTogether(store, its));
+  return absl::OkStatus();
+}
+
+absl::Status CheckDatabasesExist(System& system, const StoreClientOptions& options,
+                                 const std::set<uint32_t>& databases) {
+  for (const uint32_t database : databases) {
+    StoreClient store(system, options);
+    store.Select(database);
+    RETURN_IF_ERROR(WriteTogether(store, {StoreClient::Words{"EXISTS", "any"}}));
+  }
+  return absl::OkStatus();
 }
 
 // Writes `object` to the cluster. Each batch is one transaction with a request id, so the client
@@ -69,18 +109,16 @@ absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
     return absl::AbortedError("object " + Printable(object.name) + ": " + why +
                               "; the restore is incomplete");
   };
+  store.Select(DatabaseOfObject(object.name));
   for (const std::string& batch : object.batches) {
     auto commands = model::DecodeBatch(batch);
     if (!commands.has_value()) return MalformedBatch(object);
     if (PLANTED_BUG(kRestoreOmitsLastCommand) && commands->size() > 1) commands->pop_back();
     DECISION(object.name, "restores the commands {} from a batch of {} bytes", *commands,
              batch.size());
-    const absl::StatusOr<Reply> reply = store.DoAll(*commands);
-    if (!reply.ok()) return failed(std::string(reply.status().message()));
-    if (reply->kind == Reply::Kind::kError) return failed(reply->text);
-    for (const Reply& of_command : reply->items) {
-      if (of_command.kind == Reply::Kind::kError) return failed(of_command.text);
-    }
+    absl::Status written = WriteTogether(store, *commands);
+    if (absl::StartsWith(written.message(), "CROSSSLOT")) written = WriteByTag(store, *commands);
+    if (!written.ok()) return failed(std::string(written.message()));
   }
   return absl::OkStatus();
 }
@@ -132,6 +170,7 @@ absl::StatusOr<int> Restore(System& system, const BackupFlags& flags) {
   ASSIGN_OR_RETURN(const BackupSummary summary, VerifyBackup(system, flags.file));
   ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(system, flags));
   ASSIGN_OR_RETURN(BackupReader reader, BackupReader::Open(system.files(), flags.file));
+  RETURN_IF_ERROR(CheckDatabasesExist(system, options, summary.databases));
   RETURN_IF_ERROR(RestoreAll(system, reader, options));
   if (reader.checksum() != summary.checksum)
     return absl::DataLossError(flags.file + ": has changed during the restore");

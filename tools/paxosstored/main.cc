@@ -1,4 +1,6 @@
 // paxosstored: one production node.
+#include <csignal>
+
 #include "net/node/version.h"
 #include "net/system/real_system.h"
 #include "tools/paxosstored/program.h"
@@ -12,6 +14,7 @@ const char* malloc_conf = "oversize_threshold:0,lg_extent_max_active_fit:20";
 }
 
 int main(int argc, char** argv) {
+  std::signal(SIGHUP, SIG_IGN);  // A request to reload must not end a node that is still starting.
   return paxosstore::RunPaxosstored(paxosstore::net::RealSystem(),
                                     std::vector<std::string>(argv + 1, argv + argc),
                                     paxosstore::FullVersion());

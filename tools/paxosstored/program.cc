@@ -14,6 +14,7 @@
 #include "net/node/secret_file.h"
 #include "net/node/version.h"
 #include "net/server/password_hash.h"
+#include "net/tls/node_tls.h"
 #include "storage/log/file_format.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxosstored/console_log.h"
@@ -49,6 +50,13 @@ Nodes on different machines need a common secret, in a file cluster.secret besid
 
   paxosstored --new-secret cluster.secret       # once; then copy it to all nodes
 
+A node without users serves only clients on loopback. --hash-password prints a user for the configuration.
+It is an administrator unless you add role: "write" or "read", or key_prefixes: "app:".
+
+This line encrypts the connections of clients and nodes (docs/TLS.md). SIGHUP reloads its files:
+
+  tls { certificate_file: "node.crt" key_file: "node.key" ca_file: "ca.crt" }
+
 A new cluster starts to serve when all of its nodes have contacted each other. The node logs to standard
 error; "ready:" means that it serves clients. SIGTERM and SIGINT stop the node after the requests in
 progress. SIGKILL loses nothing that was acknowledged.
@@ -56,7 +64,7 @@ progress. SIGKILL loses nothing that was acknowledged.
 The node repairs damaged and lost data from the other nodes by itself. If its data directory was restored
 from a backup, start it with --disk-restored.
 
-Errors that clients see: CLUSTERDOWN and OVERLOADED mean that the request was not done. UNKNOWN means that it
+Errors that clients see: CLUSTERDOWN, LOADING and OVERLOADED mean that the request was not done. UNKNOWN means that it
 may be done, now or later.
 
 --settings prints the defaults. net/node/config.proto and net/node/settings/shard.proto explain
@@ -99,6 +107,9 @@ int Serve(System& system, NodeConfig config) {
         "anyone who can reach this node's peer ports may act as a node: remove the line "
         "\"unproven\" from the secret file once all nodes have a key");
   }
+  if (config.tls.peers == net::TlsMode::kOptional)
+    log->warn(
+        "peers may connect without TLS: set tls.peers to \"required\" once all nodes use TLS");
   for (;;) {
     Node node(&system, config, log);
     if (absl::Status status = node.Prepare(); !status.ok()) {
@@ -147,6 +158,9 @@ int Run(System& system, const Arguments& arguments, const std::string& version) 
   absl::StatusOr<net::ClusterSecret> secret = LoadSecret(system, *config);
   if (!secret.ok()) return Complain(system, secret.status().message(), kExitUsage);
   config->secret = *std::move(secret);
+  auto tls = net::NodeTls::Load(&system, config->tls, config->self);
+  if (!tls.ok()) return Complain(system, tls.status().message(), kExitUsage);
+  config->server.tls = *std::move(tls);
   if (arguments.check) {
     system.console().Print(absl::StrFormat(
         "%s: ok: node %u of cluster '%s', %u nodes, %u shard(s)\n", config->file,

@@ -10,7 +10,7 @@ namespace paxosstore::paxsim {
 // user of the installed library, this is the commit of the user's project.
 std::string ProgramCommit();
 
-// Returns the text of --version, such as "paxsim 0.3.0 (commit 5821e22)".
+// Returns the text of --version, such as "paxsim 1.0.0 (commit 5821e22)".
 std::string ProgramVersion(const std::string& name);
 
 }  // namespace paxosstore::paxsim

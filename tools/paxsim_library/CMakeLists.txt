@@ -68,9 +68,10 @@ endforeach()
 install(FILES "${CMAKE_SOURCE_DIR}/net/console/progress_line.h" DESTINATION "${include}/net/console" COMPONENT paxsim)
 
 set(package "${CMAKE_INSTALL_LIBDIR}/cmake/paxsim")
-configure_package_config_file(paxsimConfig.cmake.in paxsimConfig.cmake INSTALL_DESTINATION "${package}"
+# The files work under any prefix. INSTALL_PREFIX adds the case that CMake finds /usr/lib through the symbolic link /lib.
+configure_package_config_file(paxsimConfig.cmake.in paxsimConfig.cmake INSTALL_DESTINATION "${package}" INSTALL_PREFIX /usr
   PATH_VARS CMAKE_INSTALL_INCLUDEDIR CMAKE_INSTALL_LIBDIR)
-write_basic_package_version_file(paxsimConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(paxsimConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfig.cmake" "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfigVersion.cmake"
   "${CMAKE_SOURCE_DIR}/cmake/Commit.cmake"
   DESTINATION "${package}" COMPONENT paxsim)

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/change_counts.h"
 #include "core/model/commands/families.h"
 #include "core/model/number.h"
 
@@ -33,7 +34,10 @@ Reply EvaluateType(const Command& command, Keyspace& keys) {
 // it has expired.
 Reply EvaluateLookAt(const Command& command, Keyspace& keys) {
   const KeyEntry* const entry = keys.Find(command.args[0]);
-  return Reply::Bulk(entry == nullptr ? "" : Encode(*entry));
+  std::string content = entry == nullptr ? "" : Encode(*entry);
+  if (IsDeclaredObject(keys.ObjectOf(command.args[0])))
+    content = WithChangeCount(std::move(content), keys.elements());
+  return Reply::Bulk(std::move(content));
 }
 
 Reply EvaluateListKeys(const Command& command, Keyspace& keys) {
@@ -46,6 +50,10 @@ Reply EvaluateListKeys(const Command& command, Keyspace& keys) {
   }
   if (found.rest.has_value()) items.push_back(Reply::Bulk(*std::move(found.rest)));
   return Reply::Array(std::move(items));
+}
+
+Reply EvaluateCountKeys(const Command&, Keyspace& keys) {
+  return Reply::Integer(static_cast<int64_t>(keys.size()));
 }
 
 Reply EvaluateClear(const Command&, Keyspace& keys) {
@@ -83,6 +91,18 @@ Command ClearObject(std::string object) {
       "(clear an object)", 2, kWrite, 1, 1, 1, CommandGroup::kGeneric, "0.3.0", "Removes all keys",
       EvaluateClear};
   return {&kSpec, {std::move(object)}};
+}
+
+Command CountKeysOf(std::string object) {
+  static constexpr CommandSpec kSpec = {
+      "(size of an object)", 2, kRead, 1, 1, 1, CommandGroup::kGeneric, "1.0.0", "Counts all keys",
+      EvaluateCountKeys};
+  return {&kSpec, {std::move(object)}};
+}
+
+// The names of internal commands are part of the wire protocol, so they do not change.
+bool IsAboutWholeObject(const Command& command) {
+  return command.spec->name.ends_with(" an object)");
 }
 
 std::span<const CommandSpec> KeyCommands() {

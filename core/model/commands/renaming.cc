@@ -31,7 +31,11 @@ Reply EvaluateCopy(const Command& command, Keyspace& keys) {
     } else if (EqualsIgnoreCase(args[i], "db") && i + 1 < args.size()) {
       const std::optional<int64_t> database = ParseInt64(args[++i]);
       if (!database.has_value()) return NotAnIntegerError();
-      if (*database != 0) return Reply::Error("ERR DB index is out of range");
+      // A key can be copied only within its own database.
+      const std::string_view object = keys.ObjectOf(args[0]);
+      const std::string_view own =
+          object.starts_with(kDatabaseMarker) ? object.substr(kDatabaseMarker.size()) : "0";
+      if (std::to_string(*database) != own) return Reply::Error("ERR DB index is out of range");
     } else {
       return SyntaxError();
     }

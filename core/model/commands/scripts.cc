@@ -19,7 +19,7 @@ Reply EvaluateEval(const Command& command, Keyspace& keys) {
   }
   const auto key_count = static_cast<size_t>(*count);
   return RunScript({args[0], words.first(key_count), words.subspan(key_count), !command.MayWrite(),
-                    command.seed},
+                    command.seed, command.submission},
                    keys);
 }
 
@@ -32,10 +32,7 @@ Reply EvaluateEvalsha(const Command&, Keyspace&) {
 std::span<const CommandSpec> Scripts() {
   static constexpr CommandSpec kRows[] = {
       {"eval", -3, kGrow, 0, 0, 0, CommandGroup::kScripting, "2.6.0", "Runs a Lua script",
-       EvaluateEval, 2,
-       "All keys need one tag; at least one must be given as a key. No struct, no "
-       "redis.setresp(3), "
-       "no commands on connections or the server but TIME"},
+       EvaluateEval, 2, "All keys must belong to one object; see the notes on scripts above"},
       {"eval_ro", -3, kRead, 0, 0, 0, CommandGroup::kScripting, "7.0.0",
        "Runs a Lua script that changes nothing", EvaluateEval, 2, "As EVAL"},
       {"evalsha", -3, kGrow, 0, 0, 0, CommandGroup::kScripting, "2.6.0",

@@ -93,7 +93,7 @@ std::optional<std::vector<std::string>> ElementsOf(Keyspace& keys, const std::st
 class Patterns {
  public:
   Patterns(Keyspace& keys, std::string_view sorted_key)
-      : keys_(keys), object_(ObjectOfKey(sorted_key)) {}
+      : keys_(keys), object_(keys.ObjectOf(sorted_key)) {}
 
   std::optional<std::string> Find(std::string_view pattern, const std::string& element) {
     if (budget_.exceeded()) return std::nullopt;
@@ -116,7 +116,7 @@ class Patterns {
     const std::string key =
         std::string(pattern.substr(0, star)) + element +
         std::string(pattern.substr(star + 1, arrow - std::min(arrow, star + 1)));
-    if (ObjectOfKey(key) != object_) {
+    if (!BelongsTo(key, object_)) {
       leaves_object_ = true;
       return std::nullopt;
     }
@@ -180,7 +180,7 @@ Reply EvaluateSort(const Command& command, Keyspace& keys) {
   const std::string& key = command.args[0];
   SortOptions options;
   if (auto error = ParseSort(command, options)) return *std::move(error);
-  if (options.stores && ObjectOfKey(options.store) != ObjectOfKey(key)) return CrossesObjects();
+  if (options.stores && !BelongsTo(options.store, keys.ObjectOf(key))) return CrossesObjects();
   auto elements = ElementsOf(keys, key, options.keeps_order() && options.descending);
   if (!elements.has_value()) return WrongTypeError();
 

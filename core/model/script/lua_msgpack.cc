@@ -143,6 +143,7 @@ class Unpacker {
   Unpacker(lua_State* state, std::string_view bytes) : state_(state), bytes_(bytes) {}
 
   bool done() const { return bytes_.empty(); }
+  size_t bytes_left() const { return bytes_.size(); }
   void PushValue(int depth);
 
  private:
@@ -258,7 +259,31 @@ int Unpack(lua_State* state) {
   return values;
 }
 
-constexpr luaL_Reg kMsgpackFunctions[] = {{"pack", Pack}, {"unpack", Unpack}, {nullptr, nullptr}};
+// Unpacks up to `limit` values, from the offset in the argument `offset_index` on. Returns the
+// offset of the next value, or -1 at the end of the input, and then the values.
+int UnpackSome(lua_State* state, lua_Integer limit, int offset_index) {
+  size_t size = 0;
+  const char* const bytes = luaL_checklstring(state, 1, &size);
+  const auto offset = static_cast<size_t>(luaL_optinteger(state, offset_index, 0));
+  luaL_argcheck(state, offset <= size, offset_index, "the offset is outside of the input");
+  luaL_argcheck(state, limit >= 0, 2, "the limit is negative");
+  Unpacker unpacker(state, {bytes + offset, size - offset});
+  int values = 0;
+  for (; values < limit && !unpacker.done(); ++values) unpacker.PushValue(0);
+  lua_pushinteger(state,
+                  unpacker.done() ? -1 : static_cast<lua_Integer>(size - unpacker.bytes_left()));
+  lua_insert(state, -values - 1);
+  return values + 1;
+}
+
+int UnpackOne(lua_State* state) { return UnpackSome(state, 1, 2); }
+int UnpackLimit(lua_State* state) { return UnpackSome(state, luaL_checkinteger(state, 2), 3); }
+
+constexpr luaL_Reg kMsgpackFunctions[] = {{"pack", Pack},
+                                          {"unpack", Unpack},
+                                          {"unpack_one", UnpackOne},
+                                          {"unpack_limit", UnpackLimit},
+                                          {nullptr, nullptr}};
 
 }  // namespace
 

@@ -1,20 +1,13 @@
 #include "core/model/script/lua_redis.h"
 
-#include <algorithm>
 #include <cmath>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "core/base/mix_seed.h"
-#include "core/base/object_of_key.h"
-#include "core/model/command_table.h"
-#include "core/model/errors.h"
-#include "core/model/number.h"
 #include "core/model/script/lua_state.h"
 #include "core/model/script/lua_values.h"
 #include "core/model/script/script.h"
-#include "core/model/seed.h"
 
 namespace paxosstore::model {
 namespace {
@@ -27,90 +20,6 @@ constexpr size_t kCopiedEach = 4;
 
 ScriptRun& RunOf(lua_State* state) {
   return *static_cast<ScriptRun*>(lua_touserdata(state, lua_upvalueindex(1)));
-}
-
-uint64_t NextRandom(ScriptRun& run) { return run.random = MixSeed(run.random); }
-
-// TIME is not a data command, but rate limiters need it. A script is one atomic step, so TIME
-// returns the same value throughout it.
-Reply TimeOf(ScriptRun& run) {
-  if (!run.time_us.has_value()) run.time_us = run.keys.NextScriptTimeUs();
-  if (!run.time_us.has_value()) return NoTimeError();
-  return Reply::Array({Reply::Bulk(std::to_string(*run.time_us / 1'000'000)),
-                       Reply::Bulk(std::to_string(*run.time_us % 1'000'000))});
-}
-
-// Returns whether Redis lets scripts use this command. REQUIRES: the data model does not have it.
-bool IsOnlyInRedis(std::string_view name) {
-  constexpr std::string_view kNames[] = {"bgsave",
-                                         "cluster",
-                                         "command",
-                                         "dbsize",
-                                         "echo",
-                                         "flushall",
-                                         "flushdb",
-                                         "geoadd",
-                                         "geodist",
-                                         "geohash",
-                                         "geopos",
-                                         "georadius",
-                                         "georadius_ro",
-                                         "georadiusbymember",
-                                         "georadiusbymember_ro",
-                                         "geosearch",
-                                         "geosearchstore",
-                                         "hscan",
-                                         "info",
-                                         "keys",
-                                         "lastsave",
-                                         "memory",
-                                         "migrate",
-                                         "move",
-                                         "pfadd",
-                                         "pfcount",
-                                         "pfmerge",
-                                         "ping",
-                                         "publish",
-                                         "pubsub",
-                                         "randomkey",
-                                         "scan",
-                                         "select",
-                                         "slowlog",
-                                         "spublish",
-                                         "swapdb"};
-  return std::ranges::any_of(kNames,
-                             [&](std::string_view one) { return EqualsIgnoreCase(name, one); });
-}
-
-Reply Run(ScriptRun& run, std::vector<std::string> argv) {
-  if (argv.size() == 1 && EqualsIgnoreCase(argv[0], "time")) return TimeOf(run);
-  const CommandSpec* const spec = FindCommand(argv[0]);
-  if (spec == nullptr) {
-    const std::string unknown = "ERR Unknown Redis command called from script";
-    return Reply::Error(IsOnlyInRedis(argv[0]) ? unknown + kRestriction : unknown);
-  }
-  const bool waits =
-      (spec->flags & kFlagWaits) != 0 && spec->group != CommandGroup::kStream;  // XREAD is allowed
-  if (waits || spec->group == CommandGroup::kScripting) {
-    return Reply::Error("ERR This Redis command is not allowed from script");
-  }
-  if (!ArityFits(*spec, argv.size())) {
-    return Reply::Error("ERR Wrong number of args calling Redis command from script");
-  }
-  argv.erase(argv.begin());
-  Command command{spec, std::move(argv)};
-  if (run.read_only && command.MayWrite()) {
-    return Reply::Error("ERR Write commands are not allowed from read-only scripts.");
-  }
-  for (const std::string_view key : command.Keys()) {
-    if (run.has_keys && ObjectOfKey(key) == run.object) continue;
-    return Reply::Error(
-        std::string("ERR Script attempted to access keys that do not hash to the same slot as its "
-                    "KEYS: give all of them the same {tag}") +
-        kRestriction);
-  }
-  if (NeedsSeed(command)) AddSeed(command, NextRandom(run));
-  return run.keys.Run(command);
 }
 
 // Runs the command given by the Lua arguments and pushes its reply. An error is pushed as a table
@@ -133,11 +42,12 @@ bool RunArguments(lua_State* state) {
   } else {
     ScriptRun& run = RunOf(state);
     const uint64_t grown = run.keys.grown();
-    reply = Run(run, std::move(argv));
+    reply = CallFromScript(run, std::move(argv));
+    lua.Charge(state, std::exchange(run.scan_work, 0));
     lua.Charge(state,
                (run.keys.grown() - grown) / kCopiedEach + BytesOf(reply) / LuaState::kBytesEach);
   }
-  PushReply(state, reply);
+  PushReply(state, reply, RunOf(state).resp3);
   return reply.kind != Reply::Kind::kError;
 }
 
@@ -209,8 +119,11 @@ int Log(lua_State* state) {
 }
 
 int SetProtocol(lua_State* state) {
-  if (lua_gettop(state) == 1 && lua_tonumber(state, 1) == 2) return 0;
-  return Fail(state, (std::string("ERR RESP version must be 2") + kRestriction).c_str());
+  if (lua_gettop(state) != 1) return Fail(state, "ERR redis.setresp() requires one argument.");
+  const lua_Number version = lua_tonumber(state, 1);
+  if (version != 2 && version != 3) return Fail(state, "ERR RESP version must be 2 or 3.");
+  RunOf(state).resp3 = version == 3;
+  return 0;
 }
 
 // ReplicateCommands and SetReplication have no effect, because all effects of a script are always

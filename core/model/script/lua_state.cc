@@ -8,6 +8,7 @@
 #include "core/model/script/lua_library.h"
 #include "core/model/script/lua_msgpack.h"
 #include "core/model/script/lua_patterns.h"
+#include "core/model/script/lua_struct.h"
 
 namespace paxosstore::model {
 namespace {
@@ -86,6 +87,7 @@ LuaState::LuaState() : state_(lua_newstate(Allocate, this)) {
   OpenJson(state_);
   OpenMsgpack(state_);
   OpenBits(state_);
+  OpenStruct(state_);
   for (const char* name : kForbidden) {
     lua_pushnil(state_);
     lua_setglobal(state_, name);

@@ -22,6 +22,9 @@ class LuaState {
 
   lua_State* get() const { return state_; }
 
+  // The maximum units of work (about one per Lua instruction) for one script run. It corresponds to
+  // about a quarter of a second.
+  static constexpr uint64_t kWorkMax = 50'000'000;
   // Copying or comparing this many bytes costs one unit of work, the same as one Lua instruction.
   static constexpr size_t kBytesEach = 16;
   // The units of work charged for raising and catching a Lua error.
@@ -54,10 +57,6 @@ class LuaState {
   const char* exceeded() const { return exhausted() ? "the script takes too long" : exceeded_; }
 
  private:
-  // The maximum units of work (about one per Lua instruction) for one script run. It corresponds to
-  // about a quarter of a second.
-  static constexpr uint64_t kWorkMax = 50'000'000;
-
   [[noreturn]] static void Stop(lua_State* state);
   static void* Allocate(void* self, void* block, size_t old_size, size_t new_size);
   static void Count(lua_State* state, lua_Debug*);

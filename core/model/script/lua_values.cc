@@ -22,23 +22,47 @@ void PushField(lua_State* state, const char* name, const std::string& text) {
   lua_setfield(state, -2, name);
 }
 
-// Pushes the items of `reply` as a Lua table. As in RESP2, maps and pairs become flat arrays. Only
-// kKeyed replies become arrays of pairs.
-void PushItems(lua_State* state, const Reply& reply) {
-  const bool nested = reply.kind == Reply::Kind::kKeyed;
+// Pushes the items of `reply` as a Lua array, which consists of pairs where the protocol has them.
+void PushItems(lua_State* state, const Reply& reply, bool resp3) {
+  const bool nested = reply.kind == (resp3 ? Reply::Kind::kPairs : Reply::Kind::kKeyed);
   luaL_checkstack(state, 4, "the reply is nested too deeply");
   lua_newtable(state);
   for (size_t i = 0; i < reply.items.size(); ++i) {
     if (!nested) {
-      PushReply(state, reply.items[i]);
+      PushReply(state, reply.items[i], resp3);
       lua_rawseti(state, -2, static_cast<int>(i + 1));
       continue;
     }
     if (i % 2 == 0) lua_newtable(state);
-    PushReply(state, reply.items[i]);
+    PushReply(state, reply.items[i], resp3);
     lua_rawseti(state, -2, static_cast<int>(i % 2 + 1));
     if (i % 2 == 1) lua_rawseti(state, -2, static_cast<int>(i / 2 + 1));
   }
+}
+
+// Pushes a RESP3 map as {map = {key = value}}, or a set as {set = {member = true}}.
+void PushMapOrSet(lua_State* state, const Reply& reply) {
+  const bool is_set = reply.kind == Reply::Kind::kSet;
+  const size_t step = is_set ? 1 : 2;
+  luaL_checkstack(state, 6, "the reply is nested too deeply");
+  lua_createtable(state, 0, 1);
+  lua_newtable(state);
+  for (size_t i = 0; i + step <= reply.items.size(); i += step) {
+    PushReply(state, reply.items[i], /*resp3=*/true);
+    is_set ? lua_pushboolean(state, 1) : PushReply(state, reply.items[i + 1], /*resp3=*/true);
+    lua_rawset(state, -3);
+  }
+  lua_setfield(state, -2, is_set ? "set" : "map");
+}
+
+// Pushes a RESP3 number as a table with one field.
+void PushReal(lua_State* state, const std::string& text) {
+  PushText(state, text);
+  const lua_Number number = lua_tonumber(state, -1);
+  lua_pop(state, 1);
+  lua_createtable(state, 0, 1);
+  lua_pushnumber(state, number);
+  lua_setfield(state, -2, "double");
 }
 
 // Truncates to an integer. A number out of range becomes INT64_MIN, as in Redis on its usual
@@ -48,9 +72,9 @@ int64_t Whole(lua_Number number) {
   return number >= -kEnd && number < kEnd ? static_cast<int64_t>(number) : INT64_MIN;
 }
 
-Reply PopTable(lua_State* state, int depth);
+Reply PopTable(lua_State* state, int depth, bool resp3);
 
-Reply Pop(lua_State* state, int depth) {
+Reply Pop(lua_State* state, int depth, bool resp3) {
   // A value that a table references twice is copied twice into the reply. The reply does not count
   // toward the script's memory, so it is charged as work.
   LuaState::Of(state).Charge(state, sizeof(Reply) / 4 + BytesAt(state, -1) / 4);
@@ -60,13 +84,13 @@ Reply Pop(lua_State* state, int depth) {
       reply = Reply::Bulk(*TextAt(state, -1));
       break;
     case LUA_TBOOLEAN:
-      if (lua_toboolean(state, -1) != 0) reply = Reply::Integer(1);
+      if (resp3 || lua_toboolean(state, -1) != 0) reply = Reply::Integer(lua_toboolean(state, -1));
       break;
     case LUA_TNUMBER:
       reply = Reply::Integer(Whole(lua_tonumber(state, -1)));
       break;
     case LUA_TTABLE:
-      reply = PopTable(state, depth);
+      reply = PopTable(state, depth, resp3);
       break;
     default:
       break;
@@ -75,13 +99,38 @@ Reply Pop(lua_State* state, int depth) {
   return reply;
 }
 
+// Pushes the field `name` of the table on top of the stack if it is a table too, and returns
+// whether it is.
+bool PushInnerTable(lua_State* state, const char* name) {
+  lua_pushstring(state, name);
+  lua_rawget(state, -2);
+  if (lua_istable(state, -1)) return true;
+  lua_pop(state, 1);
+  return false;
+}
+
+// Pops a table, and converts it to a reply of `kind`, which is a map or a set.
+Reply PopMapOrSet(lua_State* state, Reply::Kind kind, int depth, bool resp3) {
+  Reply reply{kind, 0, {}, {}};
+  for (lua_pushnil(state); lua_next(state, -2) != 0; lua_pop(state, 1)) {
+    lua_pushvalue(state, -2);
+    reply.items.push_back(Pop(state, depth + 1, resp3));
+    if (kind == Reply::Kind::kSet) continue;
+    lua_pushvalue(state, -1);
+    reply.items.push_back(Pop(state, depth + 1, resp3));
+  }
+  lua_pop(state, 1);
+  return reply;
+}
+
 // Converts the table on top of the stack to a reply, but does not pop it.
-Reply PopTable(lua_State* state, int depth) {
+Reply PopTable(lua_State* state, int depth, bool resp3) {
   LuaState::Of(state).Charge(state, 100);
   if (depth > kReplyDepthMax) return Reply::Error("ERR reached lua stack limit");
-  luaL_checkstack(state, 4, "the result is nested too deeply");
-  for (const auto& [name, kind] :
-       {std::pair("err", Reply::Kind::kError), {"ok", Reply::Kind::kSimple}}) {
+  luaL_checkstack(state, 6, "the result is nested too deeply");
+  for (const auto& [name, kind] : {std::pair("err", Reply::Kind::kError),
+                                   {"ok", Reply::Kind::kSimple},
+                                   {"big_number", Reply::Kind::kBulk}}) {
     std::optional<std::string> text = FieldOf(state, name);
     if (!text.has_value()) continue;
     LuaState::Of(state).Charge(state, text->size() / 4);
@@ -92,11 +141,19 @@ Reply PopTable(lua_State* state, int depth) {
   const auto number = lua_type(state, -1) == LUA_TNUMBER ? TextAt(state, -1) : std::nullopt;
   lua_pop(state, 1);
   if (number.has_value()) return Reply::Double(*number);
+  if (PushInnerTable(state, "verbatim_string")) {
+    std::string text = FieldOf(state, "string").value_or("");
+    lua_pop(state, 1);
+    LuaState::Of(state).Charge(state, text.size() / 4);
+    return Reply::Bulk(std::move(text));
+  }
+  if (PushInnerTable(state, "map")) return PopMapOrSet(state, Reply::Kind::kMap, depth, resp3);
+  if (PushInnerTable(state, "set")) return PopMapOrSet(state, Reply::Kind::kSet, depth, resp3);
   std::vector<Reply> items;
   for (int i = 1;; ++i) {
     lua_rawgeti(state, -1, i);
     if (lua_isnil(state, -1)) break;
-    items.push_back(Pop(state, depth + 1));
+    items.push_back(Pop(state, depth + 1, resp3));
   }
   lua_pop(state, 1);
   return Reply::Array(std::move(items));
@@ -113,11 +170,11 @@ std::optional<std::string> FieldOf(lua_State* state, const char* name) {
   return text;
 }
 
-void PushReply(lua_State* state, const Reply& reply) {
+void PushReply(lua_State* state, const Reply& reply, bool resp3) {
   switch (reply.kind) {
     case Reply::Kind::kNull:
     case Reply::Kind::kNullArray:
-      return lua_pushboolean(state, 0);
+      return resp3 ? lua_pushnil(state) : lua_pushboolean(state, 0);
     case Reply::Kind::kSimple:
       return PushField(state, "ok", reply.text);
     case Reply::Kind::kError:
@@ -125,14 +182,19 @@ void PushReply(lua_State* state, const Reply& reply) {
     case Reply::Kind::kInteger:
       return lua_pushnumber(state, static_cast<lua_Number>(reply.integer));
     case Reply::Kind::kBulk:
-    case Reply::Kind::kDouble:
       return PushText(state, reply.text);
+    case Reply::Kind::kDouble:
+      return resp3 ? PushReal(state, reply.text) : PushText(state, reply.text);
+    case Reply::Kind::kMap:
+    case Reply::Kind::kKeyed:
+    case Reply::Kind::kSet:
+      return resp3 ? PushMapOrSet(state, reply) : PushItems(state, reply, resp3);
     default:
-      return PushItems(state, reply);
+      return PushItems(state, reply, resp3);
   }
 }
 
-Reply PopReply(lua_State* state) { return Pop(state, 0); }
+Reply PopReply(lua_State* state, bool resp3) { return Pop(state, 0, resp3); }
 
 size_t BytesAt(lua_State* state, int index) {
   return lua_type(state, index) == LUA_TSTRING ? lua_objlen(state, index) : 0;

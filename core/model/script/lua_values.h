@@ -12,9 +12,10 @@
 namespace paxosstore::model {
 
 // Pushes `reply` onto the Lua stack. An error becomes a table with the field `err`.
-void PushReply(lua_State* state, const Reply& reply);
+// `resp3` selects the rules that hold after redis.setresp(3).
+void PushReply(lua_State* state, const Reply& reply, bool resp3 = false);
 // Pops the top value of the Lua stack and converts it to a reply.
-Reply PopReply(lua_State* state);
+Reply PopReply(lua_State* state, bool resp3 = false);
 // Returns the string or number at `index` as text, as for an argument of redis.call. Returns
 // nullopt for any other type.
 std::optional<std::string> TextAt(lua_State* state, int index);

@@ -7,7 +7,9 @@
 #include <variant>
 
 #include "absl/strings/escaping.h"
+#include "core/base/decision.h"
 #include "core/base/object_of_key.h"
+#include "core/base/planted_bug.h"
 #include "core/model/errors.h"
 #include "core/model/reply_budget.h"
 #include "core/model/script/lua_redis.h"
@@ -41,7 +43,7 @@ std::variant<std::string, Reply> Compile(std::string_view body) {
 // Returns the bytecode of a script from a cache, because parsing a long script takes a millisecond
 // each time. A script always runs from bytecode, so a cache hit behaves exactly like a miss.
 std::variant<std::string_view, Reply> CodeOf(std::string_view body) {
-  constexpr size_t kBytesMax = 16 << 20;
+  constexpr size_t kCodeBytesMax = 16 << 20;
   struct Codes {
     std::map<std::string, std::string, std::less<>> by_body;
     size_t bytes = 0;
@@ -52,7 +54,7 @@ std::variant<std::string_view, Reply> CodeOf(std::string_view body) {
   auto compiled = Compile(body);
   if (auto* error = std::get_if<Reply>(&compiled)) return std::move(*error);
   std::string& code = std::get<std::string>(compiled);
-  if (codes.bytes > kBytesMax) codes = {};
+  if (codes.bytes > kCodeBytesMax) codes = {};
   codes.bytes += body.size() + code.size();
   return codes.by_body.emplace(body, std::move(code)).first->second;
 }
@@ -120,7 +122,8 @@ int Do(lua_State* state) {
   lua_pushcfunction(state, AddLine);
   const int handler = lua_gettop(state);
   OpenRedis(state, *job.run);
-  SetGlobal(state, "KEYS", job.script.keys);
+  const std::span<const std::string> keys = job.script.keys;
+  SetGlobal(state, "KEYS", keys.size() == 1 && keys[0] == kPlaceholderKey ? keys.first(0) : keys);
   SetGlobal(state, "ARGV", job.script.args);
   CloseGlobals(state);
   if (luaL_loadbuffer(state, job.code.data(), job.code.size(), kChunk) != 0) lua_error(state);
@@ -130,7 +133,7 @@ int Do(lua_State* state) {
   if (failed) {
     job.reply = Failure(state, job.script.source);
   } else {
-    job.reply = PopReply(state);
+    job.reply = PopReply(state, job.run->resp3);
   }
   return 0;
 }
@@ -160,16 +163,25 @@ bool RunJob(Job& job) {
 
 }  // namespace
 
-Reply RunScript(const Script& script, Keyspace& keys) {
+Reply RunScript(Script script, Keyspace& keys) {
+  KeyPrefixes key_prefixes = TakeScriptLimit(script.source);
   const Shebang shebang = ParseShebang(script.source);
   if (!shebang.error.empty()) return Reply::Error(shebang.error);
   const auto code = CodeOf(shebang.body);
   if (const auto* error = std::get_if<Reply>(&code)) return *error;
   const bool has_keys = !script.keys.empty();
-  ScriptRun run{keys, has_keys ? ObjectOfKey(script.keys[0]) : std::string_view(), has_keys,
+  ScriptRun run{keys, has_keys ? keys.ObjectOf(script.keys[0]) : std::string_view(), has_keys,
                 script.read_only || shebang.read_only, script.seed};
   Job job{script, std::get<std::string_view>(code), &run, {}};
-  keys.UndoUnless([&job] { return RunJob(job); });
+  run.key_prefixes = std::move(key_prefixes);
+  run.can_publish = script.submission != 0;
+  bool takes_effect = false;
+  keys.UndoUnless([&] { return takes_effect = RunJob(job); });
+  if (!run.messages.empty() && (takes_effect || PLANTED_BUG(kUndoneScriptPublishes))) {
+    DECISION(run.object, "attaches {} messages to the reply of a script (takes effect: {})",
+             run.messages.size(), takes_effect);
+    AttachMessages({script.submission, std::move(run.messages)}, job.reply);
+  }
   return std::move(job.reply);
 }
 

@@ -4,7 +4,8 @@
 // Only the proposer of an entry runs it; the log has its effects. A script has no access to files,
 // to the machine's clock or to other objects, and has bounds for its time, counted as work
 // (lua_state.h), and its memory. If one of the store's limits ends it, none of its
-// writes take effect. After any other error its earlier writes stay, as in Redis.
+// writes take effect, and it publishes nothing. After any other error its earlier writes and
+// messages stay, as in Redis.
 #ifndef PAXOSSTORE_CORE_MODEL_SCRIPT_SCRIPT_H_
 #define PAXOSSTORE_CORE_MODEL_SCRIPT_SCRIPT_H_
 
@@ -24,9 +25,10 @@ struct Script {
   std::span<const std::string> keys;  // the script's KEYS, which all belong to one object
   std::span<const std::string> args;
   bool read_only = false;
-  uint64_t seed = 0;  // the seed of the script's random numbers
+  uint64_t seed = 0;        // the seed of the script's random numbers
+  uint64_t submission = 0;  // Command::submission; if it is 0, the script cannot publish
 };
-Reply RunScript(const Script& script, Keyspace& keys);
+Reply RunScript(Script script, Keyspace& keys);
 
 // Returns an error reply if `source` does not compile, or else nullopt.
 std::optional<Reply> CheckScript(std::string_view source);

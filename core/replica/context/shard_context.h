@@ -16,6 +16,10 @@
 
 namespace paxosstore {
 
+class WaitingOrder;
+
+class ObjectGate;
+
 struct ShardContext {
   NodeId self;
   ShardId shard;
@@ -41,6 +45,10 @@ struct ShardContext {
   // Set if the node is known not to be a member of the shard. With an empty disk it then waits for
   // a membership change to add it, even if the initial configuration lists it.
   bool waits_to_be_added = false;
+  // Decides which objects may be served. If it is null, all may.
+  const ObjectGate* gate = nullptr;
+  // Orders the blocked requests of all nodes. If it is null, the nodes race for each element.
+  WaitingOrder* waiting_order = nullptr;
 };
 
 }  // namespace paxosstore

@@ -12,6 +12,7 @@
 #include "core/peers/repair_pace.h"
 #include "core/replica/context/backlog.h"
 #include "core/replica/context/shard_context.h"
+#include "core/replica/context/shard_metrics.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/protocol/object_protocol.h"
@@ -108,6 +109,7 @@ struct ShardCore {
   // The shard's cumulative counters. Shard::stats() adds the fields that describe the current
   // state.
   ShardStats stats;
+  ShardMetrics metrics;
   RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
   Backlog backlog{this};
   uint64_t last_round = 0;

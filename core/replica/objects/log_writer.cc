@@ -41,18 +41,19 @@ void LogWriter::Write(Object& object, Effects::Write& write) {
     ObserveWrite(*core_->seam.observer, object.name, object.log(), write);
   ++object.host.writes_in_flight;
   const uint64_t bytes = core_->backlog.OnWrite(write.record);
-  core_->seam.store->Write(write.record,
-                           core_->IfDurable([this, &object, bytes, entry = write.record.entry,
-                                             state = std::move(write.state)] {
-                             Prefetch(&object);
-                             --object.host.writes_in_flight;
-                             core_->backlog.OnDurable(bytes);
-                             if (!state.has_value()) return;
-                             const DecisionScope scope(object.name);
-                             ProtocolStep step;
-                             object.protocol.MarkDurable(entry, *state, step);
-                             objects_->CarryOut(object, std::move(step));
-                           }));
+  core_->seam.store->Write(
+      write.record, core_->IfDurable([this, &object, bytes, began = core_->TimeOfTurn(),
+                                      entry = write.record.entry, state = std::move(write.state)] {
+        Prefetch(&object);
+        --object.host.writes_in_flight;
+        core_->backlog.OnDurable(bytes);
+        core_->metrics.sync.Record(core_->TimeOfTurn() - began);
+        if (!state.has_value()) return;
+        const DecisionScope scope(object.name);
+        ProtocolStep step;
+        object.protocol.MarkDurable(entry, *state, step);
+        objects_->CarryOut(object, std::move(step));
+      }));
 }
 
 Done LogWriter::AwaitPending(Object& object) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/messages/request.h"
@@ -35,6 +36,11 @@ struct OpState {
   // a quorum read. kOnNewestState: the read is done, so it is refused if it is still too large.
   enum class TooLarge : uint8_t { kNo, kSuspected, kReading, kOnNewestState };
   TooLarge too_large = TooLarge::kNo;
+  // The time of the request's current proposal, if it has one. Only ShardMetrics depends on this
+  // field and the next.
+  std::optional<Instant> proposed_at;
+  // What the latest evaluation of the request has counted.
+  model::KeyCounts key_counts;
 };
 
 // One request in progress.

@@ -430,8 +430,11 @@ void AntiEntropy::HurryOn(uint32_t found) {
     // `took` is how long the peer and the disk were busy with the step.
     const Duration took = core_->Now() - step_.begun;
     const auto objects = std::max<int64_t>(ObjectsOfHurriedStep(*core_), found);
-    const Duration repairing = took * int64_t{found} / objects;
-    const Duration rest = found == 0 ? took : took + core_->RestAfterRepair(repairing, repairing);
+    const Duration repairing =
+        MUTATE(kComparisonThrottled, took * int64_t{found} / objects, took * 2);
+    const Duration rest = found == 0 && !PLANTED_BUG(kComparisonThrottled)
+                              ? took
+                              : took + core_->RestAfterRepair(repairing, repairing);
     DECISION_IF(found > 0, kWholeNode, "hurries anti-entropy: the next step follows in {}", rest);
     core_->seam.executor->After(rest, core_->Guarded([this, number] {
       if (number == step_.number) NextStep();

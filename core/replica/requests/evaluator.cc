@@ -5,8 +5,11 @@
 
 #include "core/base/check.h"
 #include "core/base/decision.h"
+#include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/model/change_counts.h"
+#include "core/model/keyspace.h"
 #include "core/model/limits.h"
 #include "core/model/reply_codec.h"
 
@@ -65,8 +68,10 @@ bool GoesByVersion(const Object& object, const SeenKey& seen) {
 }
 
 bool IsAsSeen(Object& object, const SeenKey& seen) {
-  if (ContentOf(object.decoded.state, object.decoded.elements, seen.key) != seen.content)
-    return false;
+  std::string content = ContentOf(object.decoded.state, object.decoded.elements, seen.key);
+  if (IsDeclaredObject(object.name))
+    content = model::WithChangeCount(std::move(content), object.decoded.elements);
+  if (content != seen.content) return false;
   return !GoesByVersion(object, seen) ||
          (object.log().chosen() == seen.version && !object.decoded.changed);
 }
@@ -86,8 +91,7 @@ bool Evaluator::IsOutdated(const Object& object, const Request& request) {
   });
 }
 
-bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
-                    uint64_t* grown) {
+bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, uint64_t* grown) {
   CHECK(object.decoded.entry == object.log().chosen());
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
   const uint32_t bound = bounded ? core_->options.read_elements_max : 0;
@@ -96,7 +100,13 @@ bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& rep
   if (ShardObserver* const observer = core_->seam.observer) {
     observer->OnEvaluating(object.name, object.decoded.state);
   }
-  if (op.expire) return model::RemoveExpired(object.decoded.state, object.decoded.elements);
+  if (op.expire) {
+    const uint64_t keys_before = model::CountKeys(object.decoded.state).count;
+    const bool removed =
+        model::Keyspace(object.decoded.state, object.decoded.elements, object.name).RemoveExpired();
+    op.key_counts.expired = keys_before - model::CountKeys(object.decoded.state).count;
+    return removed;
+  }
   for (const SeenKey& seen : op.request.unchanged) {
     const bool is_as_seen = IsAsSeen(object, seen);
     DECISION(object.name,
@@ -107,7 +117,7 @@ bool Evaluator::Run(Object& object, const Op& op, std::vector<model::Reply>& rep
   }
   object.decoded.elements.SetPace(bound, nullptr);
   const bool changes =
-      RunCommands(op.request, object.decoded.state, object.decoded.elements, replies, grown);
+      RunCommands(op, object.decoded.state, object.decoded.elements, replies, grown);
   object.decoded.changed |= changes;
   DECISION(object.name, "evaluates {} on entry {} to {} (changes the object: {})", op.request,
            object.log().chosen(), replies, changes);
@@ -127,19 +137,20 @@ Result Evaluator::TooMuchMade() {
           /*for_good=*/true};
 }
 
-bool Evaluator::RunCommands(const Request& request, model::ObjectState& state,
-                            ElementOverlay& elements, std::vector<model::Reply>& replies,
-                            uint64_t* grown) {
+bool Evaluator::RunCommands(Op& op, model::ObjectState& state, ElementOverlay& elements,
+                            std::vector<model::Reply>& replies, uint64_t* grown) {
   bool changed = false;
   uint64_t made = 0;
-  for (const model::Command& command : request.commands) {
+  op.key_counts = {};
+  for (const model::Command& command : op.request.commands) {
     if (!replies.empty()) made += BytesOf(replies.back());
     if (made > model::kMadeBytesMax) {
       elements.GiveUp();
       break;
     }
-    model::Evaluation evaluation = model::Evaluate(command, state, elements);
+    model::Evaluation evaluation = model::Evaluate(command, state, elements, op.request.object);
     made += evaluation.grown;
+    op.key_counts.Add(evaluation.key_counts);
     if (grown != nullptr) *grown += evaluation.grown;
     changed = evaluation.changed || (changed && !PLANTED_BUG(kOnlyLastCommandCounts));
     replies.push_back(std::move(evaluation.reply));

@@ -38,13 +38,11 @@ class Evaluator {
   // like) is aborted, so that LongReads can evaluate it incrementally; ReadsTooMuch is then true.
   // If `grown` is not null, adds to it the approximate number of bytes by which the state has
   // grown.
-  bool Run(Object& object, const Op& op, std::vector<model::Reply>& replies,
-           uint64_t* grown = nullptr);
+  bool Run(Object& object, Op& op, std::vector<model::Reply>& replies, uint64_t* grown = nullptr);
   // Returns whether the last Run was aborted because it exceeded ShardOptions::read_elements_max.
   static bool ReadsTooMuch(const Object& object);
-  static bool RunCommands(const Request& request, model::ObjectState& state,
-                          ElementOverlay& elements, std::vector<model::Reply>& replies,
-                          uint64_t* grown = nullptr);
+  static bool RunCommands(Op& op, model::ObjectState& state, ElementOverlay& elements,
+                          std::vector<model::Reply>& replies, uint64_t* grown = nullptr);
   // Returns the permanent refusal for a request whose writes and replies exceed
   // model::kMadeBytesMax. The caller must then discard the object's in-memory state, which the
   // request has partly changed.

@@ -68,7 +68,7 @@ class LongReads::Read final : public ReadPace {
     return !given_up_;
   }
   void Run() {
-    if (!given_up_) changed = Evaluator::RunCommands(op->request, state_, elements_, replies);
+    if (!given_up_) changed = Evaluator::RunCommands(*op, state_, elements_, replies);
   }
 
   model::ObjectState state_;

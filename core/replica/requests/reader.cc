@@ -28,7 +28,8 @@ bool NamesExpiredKey(Object& object, const Request& request) {
     for (const std::string_view key : command.Keys()) named.insert(key);
   }
   return std::ranges::any_of(named, [&](std::string_view key) {
-    return Evaluate(model::LookAt(std::string(key)), object.decoded.state, object.decoded.elements)
+    return Evaluate(model::LookAt(std::string(key)), object.decoded.state, object.decoded.elements,
+                    object.name)
         .changed;
   });
 }

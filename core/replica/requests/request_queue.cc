@@ -8,6 +8,8 @@
 #include "core/base/decision.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
+#include "core/cluster/members_object.h"
+#include "core/cluster/object_gate.h"
 #include "core/model/seed.h"
 
 namespace paxosstore {
@@ -70,6 +72,8 @@ void RequestQueue::AdvanceDirty() {
 void RequestQueue::PutBack(Object& object, std::vector<OpPtr> ops) {
   for (auto op = ops.rbegin(); op != ops.rend(); ++op) {
     (*op)->proposed = false;
+    (*op)->proposed_at.reset();
+    (*op)->key_counts = {};
     if ((*op)->done == nullptr) {
       SOMETIMES(kTimedOutAndLost);
       Finish(std::move(*op), Result{Outcome::kUnknown, {}, EntryId(), {}});
@@ -84,6 +88,8 @@ void RequestQueue::PutBack(Object& object, std::vector<OpPtr> ops) {
 void RequestQueue::Finish(OpPtr op, Result result) {
   CHECK_GT(size_, 0u);
   --size_;
+  const bool is_measured = result.outcome == Outcome::kOk && !IsInternalObject(op->request.object);
+  if (is_measured) core_->metrics.keys.Add(op->key_counts);
   if (op->expire) return;
   if (op->takes_over) {
     if (op->done != nullptr) Answer(*op, std::move(result));
@@ -96,8 +102,14 @@ void RequestQueue::Finish(OpPtr op, Result result) {
               "this request id was used for another request",
               /*for_good=*/true};
   }
+  if (const ObjectGate* const gate = core_->seam.gate) gate->Review(op->request, result);
   const Instant now = core_->TimeOfTurn();
-  core_->repair.NoteRequest(now, now - op->deadline + core_->options.request_timeout);
+  const Instant arrived = op->deadline - core_->options.request_timeout;
+  core_->repair.NoteRequest(now, now - arrived);
+  if (is_measured && op->writes && op->proposed_at.has_value()) {
+    core_->metrics.queue.Record(*op->proposed_at - arrived);
+    core_->metrics.consensus.Record(now - *op->proposed_at);
+  }
   ShardStats& stats = core_->stats;
   if (result.outcome == Outcome::kOk) ++(op->writes ? stats.writes : stats.reads);
   if (result.outcome == Outcome::kUnknown) ++stats.unknown;

@@ -8,6 +8,8 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/cluster/object_gate.h"
+#include "core/model/attached_messages.h"
 #include "core/replica/objects/object_names.h"
 
 namespace paxosstore {
@@ -78,7 +80,8 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
            },
            [core, members](const std::string& object) {
              return HasMajority(*core->seam.network, *members, object);
-           }}),
+           },
+           core->seam.waiting_order}),
       changes(core, objects),
       fairness(core, members, objects),
       answers(core),
@@ -123,6 +126,11 @@ void Requests::Submit(Request&& request, ResultFn&& done) {
   const bool has_tokens = core_->seam.store->data_format() >= kDataFormatOfTokens;
   if (request.id.IsNamedByClient() && has_tokens && !PLANTED_BUG(kLateFirstAttemptActs))
     request.id.first = false;
+  // A client may send its retry to an older node, which would pass a remembered envelope on to it.
+  if (request.id.IsNamedByClient() &&
+      core_->seam.store->data_format() < model::kDataFormatOfAttachedMessages) {
+    for (model::Command& command : request.commands) command.submission = 0;
+  }
   if (MayWait(request)) return waiting.Start(std::move(request), std::move(done));
   Queue(std::move(request), std::move(done));
 }
@@ -134,6 +142,9 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
   };
   const Group* const group = members_->groups.Of(request.object);
   if (group == nullptr) return refuse(kGivenAway);
+  if (const ObjectGate* const gate = core_->seam.gate) {
+    if (const char* const why = gate->Refusal(request)) return refuse(why);
+  }
   if (queue.size() >= core_->options.queue_total_max) {
     return refuse("too many requests are waiting on this shard");
   }

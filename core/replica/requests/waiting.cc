@@ -6,6 +6,7 @@
 
 #include "core/base/check.h"
 #include "core/base/decision.h"
+#include "core/base/name_hash.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/command_table.h"
@@ -39,6 +40,57 @@ bool FindsOne(const model::Command& command, Levels& levels, bool or_wrong_type)
     if (count < 0 && or_wrong_type) return true;
   }
   return false;
+}
+
+// Assigns elements to the waiters at other nodes, during one pass over the local waiters.
+class RemoteShares {
+ public:
+  RemoteShares(const WaitingOrder* order, const std::string& object, Levels& levels)
+      : order_(order) {
+    for (auto& [source, level] : levels) {
+      if (level.count > 0) counts_[HashOfName(source)] = &level.count;
+    }
+    if (order != nullptr && !counts_.empty()) others_ = order->Others(object);
+  }
+
+  // Subtracts from the levels one element for each remote waiter that comes before `local`.
+  void AssignBefore(const WaiterNotice::Waiter& local) {
+    for (; next_ < others_.size() && order_->Precedes(others_[next_], local.since); ++next_) {
+      for (const uint64_t source : others_[next_].waiter.sources) {
+        const auto count = counts_.find(source);
+        if (count == counts_.end() || *count->second == 0) continue;
+        --*count->second;
+        first_takers_.emplace(source, next_);
+        break;
+      }
+    }
+  }
+
+  // Returns a remote waiter that was assigned an element which `command` could have taken.
+  std::optional<WaitingOrder::Remote> AheadOf(const model::Command& command) const {
+    for (const std::string& source : SourcesOf(command)) {
+      const auto taker = first_takers_.find(HashOfName(source));
+      if (taker != first_takers_.end()) return others_[taker->second];
+    }
+    return std::nullopt;
+  }
+
+ private:
+  const WaitingOrder* order_;
+  std::vector<WaitingOrder::Remote> others_;
+  size_t next_ = 0;
+  // The keys of both maps are hashes of sources. A taker is an index into `others_`.
+  std::map<uint64_t, int64_t*> counts_;
+  std::map<uint64_t, size_t> first_takers_;
+};
+
+WaiterNotice::Waiter ListedWaiter(const Request& request, EntryId since) {
+  WaiterNotice::Waiter listed{request.waiter, since, {}};
+  for (const std::string& source : SourcesOf(request.commands[0])) {
+    if (listed.sources.size() < WaiterNotice::kSourcesMax)
+      listed.sources.push_back(HashOfName(source));
+  }
+  return listed;
 }
 
 // Whether the command is XREADGROUP.
@@ -168,12 +220,16 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     levels[look.args[i]] = model::ParseLevel(result.replies.at(0).items.at(i));
   }
   const Levels all = levels;
+  RemoteShares remote(context_.order, object, levels);
+  std::optional<WaitingOrder::Remote> yields_to;
   const std::list<WaiterPtr> waiters = crowd.waiters;
   for (const WaiterPtr& waiter : waiters) {
     // The counts would be stale for a waiter that arrived after the read began. The next read
     // covers that waiter.
     if (waiter->taking || !waiter->asked_for) continue;
     model::Command& command = waiter->request.commands[0];
+    if (!waiter->listed.has_value()) waiter->listed = ListedWaiter(waiter->request, result.version);
+    remote.AssignBefore(*waiter->listed);
     // If an earlier attempt may have taken effect, its version is kept. With a newer version, a
     // second element would be taken once the object has forgotten that attempt.
     RequestId& id = waiter->request.id;
@@ -191,9 +247,52 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
                result.version);
       Levels untouched = all;
       waiter->passed_over = FindsOne(command, untouched, /*or_wrong_type=*/false);
+      if (waiter->passed_over && !yields_to.has_value()) yields_to = remote.AheadOf(command);
       if (waiter->over) OnTime(object, waiter);
     }
   }
+  Yield(object, std::move(yields_to));
+}
+
+// Records to which remote waiter an element is left, if to any. If that waiter does not take the
+// element in time, its node may be dead or slow, and all waiters of that node lose their turn.
+void Waiting::Yield(const std::string& object, std::optional<WaitingOrder::Remote> to) {
+  Crowd& crowd = crowds_.at(object);
+  if (crowd.yields_to == to) return;
+  context_.executor->Cancel(crowd.yield_timer);
+  crowd.yields_to = std::move(to);
+  if (!crowd.yields_to.has_value()) return;
+  const NodeId node = crowd.yields_to->node;
+  DECISION(object, "leaves an element to a request that has been blocked at node {} since entry {}",
+           node, crowd.yields_to->waiter.since);
+  if (PLANTED_BUG(kElementLeftForEver)) return;
+  crowd.yield_timer = context_.executor->After(
+      context_.order->yield_max(), InTurn([this, object, node] {
+        DECISION(object, "stops leaving elements to node {}, which has not taken one in time",
+                 node);
+        crowds_.at(object).yields_to.reset();
+        context_.order->Forget(object, node);
+        OnChosen(object);
+      }));
+}
+
+// Publishes the object's waiters. This is not done during a read or a pop, so a node whose pops
+// hang does not renew the turns that it has lost.
+void Waiting::Announce(const std::string& object) {
+  if (context_.order == nullptr) return;
+  const Crowd& crowd = crowds_.at(object);
+  if (crowd.waiters.empty()) Yield(object, std::nullopt);
+  WaitingOrder::Waiters listed;
+  for (const WaiterPtr& waiter : crowd.waiters) {
+    if (listed.size() == WaiterNotice::kWaitersMax) break;
+    if (waiter->listed.has_value() && TakesWhatItFinds(waiter->request.commands[0]))
+      listed.push_back(*waiter->listed);
+  }
+  context_.order->Announce(object, std::move(listed), InTurn([this, object] {
+                             const auto found = crowds_.find(object);
+                             if (found != crowds_.end() && found->second.yields_to.has_value())
+                               OnChosen(object);
+                           }));
 }
 
 void Waiting::Attempt(const std::string& object, const WaiterPtr& waiter) {
@@ -280,6 +379,7 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
 void Waiting::FinishOne(const std::string& object) {
   const auto found = crowds_.find(object);
   if (found == crowds_.end() || --found->second.open > 0) return;
+  Announce(object);
   if (found->second.waiters.empty()) {
     crowds_.erase(found);
   } else if (found->second.changed) {
@@ -302,6 +402,7 @@ void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result res
       });
   Crowd& crowd = crowds_[object];
   crowd.waiters.remove(waiter);
+  if (crowd.waiters.empty() || crowd.open == 0) Announce(object);
   if (crowd.waiters.empty() && crowd.open == 0) crowds_.erase(object);
 }
 

@@ -3,8 +3,9 @@
 //
 // A waiter stays at the node that serves its client, whether or not that node holds the object.
 // When the object has a new entry, one read finds out how many elements each key has, and that many
-// waiters try to pop one, in the order of their arrival. The log decides between waiters at
-// different nodes. An idle waiter costs nothing but its memory.
+// waiters try to pop one, in the order of their arrival. Elements that are due to earlier
+// waiters at other nodes are left to them for a short time (waiting_order.h). An idle waiter costs
+// nothing but its memory.
 //
 // Each waiter has a request id that the log records, so an attempt with an unknown outcome can be
 // retried and still takes at most one element.
@@ -26,6 +27,7 @@
 #include "absl/functional/function_ref.h"
 #include "core/messages/request.h"
 #include "core/model/command.h"
+#include "core/replica/requests/waiting_order.h"
 #include "core/runtime/executor.h"
 #include "core/runtime/random.h"
 
@@ -44,6 +46,8 @@ class Waiting {
     std::function<void(absl::FunctionRef<void()> work)> turn;
     // Whether a majority of the object's replicas can be reached, as far as this node knows.
     std::function<bool(const std::string& object)> has_majority;
+    // Knows the waiters at other nodes. If it is null, no element is left to them.
+    WaitingOrder* order = nullptr;
   };
   explicit Waiting(Context context) : context_(std::move(context)) {}
   ~Waiting() { *alive_ = false; }
@@ -118,6 +122,8 @@ class Waiting {
     std::optional<EntryId> seen;
     // True if the last check found an item for this waiter, but assigned it to an earlier waiter.
     bool passed_over = false;
+    // The waiter as other nodes see it; nullopt until the first check has finished.
+    std::optional<WaiterNotice::Waiter> listed;
 
     bool MayHaveActed() const { return named || unknown; }
   };
@@ -132,6 +138,9 @@ class Waiting {
     // The number of consecutive periodic checks at which no majority of the object's replicas was
     // reachable.
     int checks_failed = 0;
+    // The waiter at another node to which an element is being left, and the timer that limits this.
+    std::optional<WaitingOrder::Remote> yields_to;
+    TimerId yield_timer;
   };
 
   std::vector<WaiterPtr> WaitersOf(absl::FunctionRef<bool(std::string_view object)> concerns) const;
@@ -139,6 +148,8 @@ class Waiting {
   void CheckMajorities();
   void Serve(const std::string& object);
   void Take(const std::string& object, const model::Command& look, const Result& result);
+  void Yield(const std::string& object, std::optional<WaitingOrder::Remote> to);
+  void Announce(const std::string& object);
   void Attempt(const std::string& object, const WaiterPtr& waiter);
   void OnAttempt(const std::string& object, const WaiterPtr& waiter, Result result);
   void OnFailedAttempt(const std::string& object, const WaiterPtr& waiter, Result result);

@@ -215,6 +215,7 @@ void Writer::Propose(Object& object, Batch batch) {
   object.ForgetDecoded();
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     batch.ops[i]->proposed = true;
+    batch.ops[i]->proposed_at = core_->TimeOfTurn();
     if (ShardObserver* const observer = core_->seam.observer) {
       observer->OnProposing(*value, batch.ops[i]->request, batch.replies[i]);
     }
@@ -233,7 +234,7 @@ ValuePtr Writer::MakeValue(Object& object) {
     MoveKeysToElements(object.decoded.state, object.decoded.elements);
   }
   const model::StoredKeys keys = CountKeys(object.decoded.state);
-  value->live_keys = IsMembersObject(object.name) ? 0 : static_cast<uint32_t>(keys.count);
+  value->live_keys = IsInternalObject(object.name) ? 0 : static_cast<uint32_t>(keys.count);
   value->expiry = ExpiryOf(keys);
   if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.decoded.window.Encode();
   value->payload = EncodeFor(core_->seam.store->data_format(), object.decoded.state);

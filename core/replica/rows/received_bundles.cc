@@ -39,10 +39,12 @@ void ReceivedBundles::Accept(NodeId from, const Bundle& bundle,
     if (received->voted != 0) {
       const uint64_t bytes =
           core_->backlog.OnWrite(std::popcount(received->voted), bundle.items->size());
-      store.Barrier(core_->IfDurable([this, key, bytes] {
-        core_->backlog.OnDurable(bytes);
-        SendVotes(key);
-      }));
+      store.Barrier(core_->IfDurable(
+          [this, key, bytes, began = core_->TimeOfTurn(), votes = std::popcount(received->voted)] {
+            core_->backlog.OnDurable(bytes);
+            core_->metrics.sync.Record(core_->TimeOfTurn() - began, votes);
+            SendVotes(key);
+          }));
       if (PLANTED_BUG(kVotesLeaveUnsynced)) SendVotes(key);
       ForEachItem(received->voted, [&](size_t i) {
         if (BUGGIFY(kLeaveRowPath) && !core_->failed) objects_->Get(items[i].object);

@@ -96,7 +96,7 @@ bool RowEvaluator::Run(ActiveRow& row, Op& op, EntryId version, bool* changed) {
   if (ShardObserver* const observer = core_->seam.observer)
     observer->OnEvaluating(row.name, state_);
   auto& replies = batch.replies.emplace_back();
-  const bool changes = Evaluator::RunCommands(op.request, state_, elements_, replies, &batch.made);
+  const bool changes = Evaluator::RunCommands(op, state_, elements_, replies, &batch.made);
   DECISION(row.name, "evaluates {} on entry {} of the row to {} (changes the object: {})",
            op.request, version, replies, changes);
   for (const model::Reply& reply : replies) batch.made += BytesOf(reply);
@@ -133,6 +133,7 @@ bool RowEvaluator::MakeValue(ActiveRow& row, const ValueView& chosen) {
   EncodeValue(value_, encoded_);
   for (size_t i = 0; i < row.queued.size(); ++i) {
     row.queued[i]->proposed = true;
+    row.queued[i]->proposed_at = core_->TimeOfTurn();
     if (ShardObserver* const observer = core_->seam.observer)
       observer->OnProposing(value_, row.queued[i]->request, batch.replies[i]);
   }

@@ -158,10 +158,13 @@ void SentBundles::Send(SentBundle& bundle) {
       bundle.resend_at = bundle.sent_at + members_->health.AnswerTime(group);
   } else {
     const uint64_t bytes = core_->backlog.OnWrite(bundle.rows.size(), bundle.items->size());
-    core_->seam.store->Barrier(core_->IfDurable([this, bytes, number = bundle.message.number] {
-      core_->backlog.OnDurable(bytes);
-      OnDurable(number);
-    }));
+    core_->seam.store->Barrier(
+        core_->IfDurable([this, bytes, began = bundle.sent_at, votes = bundle.rows.size(),
+                          number = bundle.message.number] {
+          core_->backlog.OnDurable(bytes);
+          core_->metrics.sync.Record(core_->TimeOfTurn() - began, votes);
+          OnDurable(number);
+        }));
     SendTo(bundle, AllOf(group));
   }
   SetTimer(bundle, bundle.resend_at);

@@ -15,12 +15,28 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using google::protobuf::Reflection;
 
+// Cuts off the token that a syntax error of Protocol Buffers quotes. The name of an unknown field
+// is kept if it looks like a setting, because it is a key if a secret file was given by mistake.
+std::string WithoutInput(std::string error) {
+  constexpr std::string_view kNamed = "named \"";
+  constexpr size_t kSettingBytesMax = 31;
+  for (const char* before_token : {", got", ", found", " Value: ", " ("})
+    error = error.substr(0, error.find(before_token));
+  const size_t named = error.find(kNamed);
+  if (named == error.npos) return error;
+  const size_t begin = named + kNamed.size();
+  const size_t end = error.find_first_not_of("abcdefghijklmnopqrstuvwxyz_", begin);
+  const bool is_setting = end != error.npos && error[end] == '"' && end - begin <= kSettingBytesMax;
+  return is_setting ? error : error.substr(0, named) + "of this name.";
+}
+
 class SyntaxErrors : public google::protobuf::io::ErrorCollector {
  public:
-  SyntaxErrors(const google::protobuf::Descriptor* file, Errors* errors)
-      : file_(file), errors_(errors) {}
+  SyntaxErrors(const google::protobuf::Descriptor* file, bool has_secrets, Errors* errors)
+      : file_(file), has_secrets_(has_secrets), errors_(errors) {}
   void AddError(int line, int column, const std::string& message) override {
-    errors_->Add({line, column}, message + WhereItIsNow(message, *file_));
+    errors_->Add({line, column},
+                 (has_secrets_ ? WithoutInput(message) : message) + WhereItIsNow(message, *file_));
   }
   void AddWarning(int line, int column, const std::string& message) override {
     AddError(line, column, message);
@@ -28,6 +44,7 @@ class SyntaxErrors : public google::protobuf::io::ErrorCollector {
 
  private:
   const google::protobuf::Descriptor* const file_;
+  const bool has_secrets_;
   Errors* const errors_;
 };
 
@@ -42,9 +59,9 @@ std::string Line(const Message& message) {
 }  // namespace
 
 absl::Status ReadFields(std::string_view text, const std::string& file, Message* message,
-                        absl::FunctionRef<void(const FieldReader&)> bind) {
+                        absl::FunctionRef<void(const FieldReader&)> bind, bool has_secrets) {
   Errors errors(file);
-  SyntaxErrors collector(message->GetDescriptor(), &errors);
+  SyntaxErrors collector(message->GetDescriptor(), has_secrets, &errors);
   LocationTree tree;
   google::protobuf::TextFormat::Parser parser;
   parser.RecordErrorsTo(&collector);

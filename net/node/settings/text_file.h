@@ -13,10 +13,11 @@
 namespace paxosstore::settings {
 
 // Parses `text` into `*message`, then calls `bind` to read the fields. Returns InvalidArgument with
-// one line for each error; those lines use `file` as the file name.
+// one line for each error; those lines use `file` as the file name. If `has_secrets` is true,
+// syntax errors quote no value from the file.
 absl::Status ReadFields(std::string_view text, const std::string& file,
                         google::protobuf::Message* message,
-                        absl::FunctionRef<void(const FieldReader&)> bind);
+                        absl::FunctionRef<void(const FieldReader&)> bind, bool has_secrets = false);
 
 // Returns the message in text format, with one line for each field.
 std::string WriteLines(const google::protobuf::Message& message);

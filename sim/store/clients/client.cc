@@ -111,7 +111,8 @@ void Client::Run(const std::vector<ScriptedOperation>& operations) {
     case OperationKind::kPublish:
       return RunPublish(caller_, first.node);
     case OperationKind::kScripts:
-      return RunScripts(caller_, first.node);
+      return caller_.Details().Below(2) == 1 ? RunScriptMessages(caller_, first.node)
+                                             : RunScripts(caller_, first.node);
     case OperationKind::kRoute:
       return RunRoute(caller_, first.node);
     case OperationKind::kServerCommands:

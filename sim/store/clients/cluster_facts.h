@@ -13,10 +13,17 @@
 
 namespace paxosstore::sim {
 
+// A user who may only read, and one who may use only the keys that begin with kTenantPrefix. Both
+// have the password of the user "default".
+inline constexpr char kReaderUser[] = "reader", kTenantUser[] = "tenant";
+inline constexpr char kTenantPrefix[] = "resp:tenant:";
+
 // The settings of the nodes' RESP servers that clients and oracles have to know.
 struct ServerSettings {
   // The password of the user "default", or empty if clients need not authenticate.
   std::string password;
+  // If true, nodes with a password also have the users kReaderUser and kTenantUser.
+  bool has_limited_users = false;
   bool forward = true;  // If false, a node answers MOVED for keys that it does not hold.
   bool fan_out = true;  // If false, a node refuses commands on several objects with CROSSSLOT.
   // The node's settings `resp { output_max pipeline_max in_flight_max clients_max idle_timeout
@@ -26,6 +33,7 @@ struct ServerSettings {
   uint32_t in_flight_max = 0;
   uint32_t clients_max = 0;
   Duration idle_timeout, drain_max;
+  std::string tls = "off";  // the setting `tls { clients }`
 };
 
 class ClusterFacts {

@@ -10,6 +10,7 @@
 #include "absl/strings/str_join.h"
 #include "core/base/check.h"
 #include "net/resp/request_writer.h"
+#include "net/tls/tls_stream.h"
 #include "sim/store/clients/planned_stop.h"
 #include "sim/store/clients/replies.h"
 #include "sim/store/workload/client_cuts.h"
@@ -110,6 +111,19 @@ void Connection::Exchange(Queries queries, Manner manner, AnswersFn done) {
 void Connection::OnConnected(absl::StatusOr<std::unique_ptr<Stream>> stream) {
   if (!stream.ok()) return End(std::string(stream.status().message()), /*by_node=*/true);
   stream_ = *std::move(stream);
+  // If TLS is optional, every second client uses it.
+  const TlsContext* const tls = shared_->context.tls;
+  if (tls == nullptr || (shared_->cluster().settings().tls == "optional" && client_ % 2 == 0))
+    return Greet();
+  std::unique_ptr<TlsSession> session = tls->NewClient(stream_->remote().address);
+  stream_ = std::make_unique<net::TlsStream>(std::move(stream_), &loop(), std::move(session));
+  stream_->WaitWritable([this](absl::Status status) {
+    if (!status.ok()) return End(std::string(status.message()), /*by_node=*/true);
+    Greet();
+  });
+}
+
+void Connection::Greet() {
   state_ = greeting_ == Greeting::kNone ? State::kReady : State::kGreeting;
   Read();
   if (state_ == State::kReady) return Write();

@@ -65,6 +65,7 @@ class Connection {
   bool is_waiting() const { return open_ != nullptr && !open_->has_ended; }
   void Trace(const std::string& what) const;
   void OnConnected(absl::StatusOr<std::unique_ptr<Stream>> stream);
+  void Greet();
   void Write();
   void HangUp();
   void Read();

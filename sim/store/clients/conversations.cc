@@ -40,7 +40,7 @@ constexpr const char* kConversations[] = {
     "COMMAND GETKEYS mset a 1 b 2 > *2; COMMAND GETKEYS ping a > -ERR; COMMAND GETKEYS x > -ERR",
     "COMMAND GETKEYS get a b > -ERR; COMMAND > *; COMMAND DOCS > *",
     "CONFIG GET * > *; CONFIG GET port > *2; CONFIG SET hz 20 > +OK; CONFIG RESETSTAT > +OK",
-    "CONFIG SET a b > -ERR; CONFIG SET databases 2 > -ERR; CONFIG SET databases 1 > +OK",
+    "CONFIG SET a b > -ERR; CONFIG SET databases 2 > -ERR; CONFIG SET appendonly yes > +OK",
     "CONFIG SET timeout x > -ERR; CONFIG SET timeout -1 > -ERR; CONFIG SET maxclients 0 > -ERR",
     "CONFIG SET slowlog-log-slower-than 0 slowlog-max-len 4 > +OK; GET resp:none > _",
     "SLOWLOG GET > *; SLOWLOG GET -1 > *; SLOWLOG GET x > -ERR; SLOWLOG LEN > :",

@@ -10,6 +10,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "sim/store/clients/operations.h"
+#include "sim/store/clients/purposes.h"
 #include "sim/store/clients/replies.h"
 #include "sim/store/clients/reply_checks.h"
 
@@ -45,14 +46,15 @@ struct Broadcast : std::enable_shared_from_this<Broadcast> {
     were_members = AreMembers();
     was_quiet = shared.cluster().QuietSince(std::max(began - Seconds(2), Instant()));
     RandomStream random = caller.Details();
-    by_pattern = random.Below(2) == 1;
+    by_pattern = random.Below(2) == 1 && !is_sharded;
     if (random.Below(2) == 1) rounds_left += random.Below(kRoundsMax);
     const auto self = shared_from_this();
     subscriber.OnPush([self](const model::Reply& reply) { return self->Receive(reply); });
     // The reader connects first, so that its read follows the first message at once.
     reader.Exchange({{{"PING"}, "+PONG"}}, caller.GoodManner(), [self](const Answers&) {
-      const Words words = self->by_pattern ? Words{"PSUBSCRIBE", self->channel + "*"}
-                                           : Words{"SUBSCRIBE", self->channel};
+      const Words words = self->by_pattern
+                              ? Words{"PSUBSCRIBE", self->channel + "*"}
+                              : Words{self->is_sharded ? "SSUBSCRIBE" : "SUBSCRIBE", self->channel};
       self->subscriber.Exchange({{words, "*3"}}, self->caller.GoodManner(),
                                 [self](const Answers& answers) {
                                   answers[0].ok() ? self->Publish() : self->caller.End();
@@ -79,7 +81,7 @@ struct Broadcast : std::enable_shared_from_this<Broadcast> {
     for (uint64_t i = 0; i < count; ++i) {
       const size_t padding = i < large ? kBurstBytes / large : random.Below(4) == 1 ? 2000 : 0;
       const std::string message = absl::StrCat(published.size() + i, std::string(padding, ' '));
-      queries.push_back({{"PUBLISH", channel, message}, ":"});
+      queries.push_back({{is_sharded ? "SPUBLISH" : "PUBLISH", channel, message}, ":"});
     }
     publisher.Exchange(
         std::move(queries), is_first ? caller.AnyManner() : caller.GoodManner(),
@@ -105,7 +107,8 @@ struct Broadcast : std::enable_shared_from_this<Broadcast> {
 
   bool Receive(const model::Reply& reply) {
     if (!HasShape(reply, by_pattern ? "*4" : "*3")) return false;
-    if (reply.items[0].text != (by_pattern ? "pmessage" : "message")) return false;
+    if (reply.items[0].text != (by_pattern ? "pmessage" : is_sharded ? "smessage" : "message"))
+      return false;
     size_t number = 0;
     if (reply.items[reply.items.size() - 2].text != channel ||
         !absl::SimpleAtoi(reply.items.back().text, &number)) {
@@ -137,7 +140,10 @@ struct Broadcast : std::enable_shared_from_this<Broadcast> {
 
   // The reply to UNSUBSCRIBE shows that the subscriber was still connected.
   void Leave(bool has_waited) {
-    subscriber.Exchange({{{by_pattern ? "PUNSUBSCRIBE" : "UNSUBSCRIBE"}, "*3"}},
+    subscriber.Exchange({{{by_pattern   ? "PUNSUBSCRIBE"
+                           : is_sharded ? "SUNSUBSCRIBE"
+                                        : "UNSUBSCRIBE"},
+                          "*3"}},
                         caller.GoodManner(),
                         [self = shared_from_this(), has_waited](const Answers& answers) {
                           self->Conclude(has_waited && answers[0].ok());
@@ -169,7 +175,8 @@ struct Broadcast : std::enable_shared_from_this<Broadcast> {
   Connection &subscriber, &reader, &publisher;
   const std::string channel, counter;
   const Instant began;
-  bool were_members = false, was_quiet = false, by_pattern = false, has_read = false;
+  bool were_members = false, was_quiet = false, by_pattern = false, is_sharded = false,
+       has_read = false;
   uint64_t rounds_left = 1;
   Duration patience;  // how long the subscriber waits for messages after the last round
   std::vector<Fate> published;
@@ -181,7 +188,12 @@ struct Broadcast : std::enable_shared_from_this<Broadcast> {
 }  // namespace
 
 void RunPublish(Caller& caller, NodeId node) {
-  std::make_shared<Broadcast>(caller, node)->Subscribe();
+  const RespUse& use = caller.shared().spec().resp;
+  RandomStream random = caller.draws().At(purposes::kPubsubForm, caller.operation(), 0);
+  if (random.Chance(use.subscriber_counts)) return RunSubscriberCounts(caller, node);
+  const auto broadcast = std::make_shared<Broadcast>(caller, node);
+  broadcast->is_sharded = random.Chance(use.shard_channels);
+  broadcast->Subscribe();
 }
 
 }  // namespace paxosstore::sim::resp

@@ -98,9 +98,9 @@ void RunLogin(Caller& caller, NodeId node) {
   Manner manner = caller.AnyManner();
   manner.is_dependent = true;
   manner.oracle = kLoginFirstName;
-  caller.Own(node, Greeting::kNone).Exchange(std::move(queries), manner, [&caller](const Answers&) {
-    caller.End();
-  });
+  caller.Own(node, Greeting::kNone)
+      .Exchange(std::move(queries), manner,
+                [&caller, node](const Answers&) { RunLimitedUser(caller, node); });
 }
 
 void RunGarbage(Caller& caller, NodeId node) {

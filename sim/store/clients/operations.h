@@ -25,12 +25,18 @@ void RunJob(Caller& caller, NodeId node);             // blocking.cc
 void RunBlock(Caller& caller, NodeId node);           // blocking.cc
 void RunPublish(Caller& caller, NodeId node);         // messages.cc
 void RunScripts(Caller& caller, NodeId node);         // server_commands.cc
+void RunScriptMessages(Caller& caller, NodeId node);  // script_messages.cc, a form of kScripts
 void RunRoute(Caller& caller, NodeId node);           // server_commands.cc
 void RunServerCommands(Caller& caller, NodeId node);  // server_commands.cc
 void RunLogin(Caller& caller, NodeId node);           // misbehaviour.cc
 void RunFlood(Caller& caller, NodeId node);           // flood.cc, a form of OperationKind::kLogin
+void RunLimitedUser(Caller& caller, NodeId node);     // limited_users.cc, the end of RunLogin
 void RunGarbage(Caller& caller, NodeId node);         // misbehaviour.cc
 void RunSlowReader(Caller& caller, NodeId node);      // misbehaviour.cc
+
+// Checks the counts of PUBLISH and PUBSUB, as a form of OperationKind::kPublish
+// (subscriber_counts.cc).
+void RunSubscriberCounts(Caller& caller, NodeId node);
 
 // Reads all objects of the history, the keys of the ledger and the job queue (end_checks.cc).
 void RunFinalReads(Caller& caller);

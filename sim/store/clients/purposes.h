@@ -12,6 +12,8 @@ inline constexpr Purpose kOperationDetails = Purpose("operation details").Defini
 // The protocol version of a connection, the way in which requests are sent, and all misbehaviour.
 // Without these choices a client speaks RESP3 and behaves well, so a shrinker can remove them.
 inline constexpr Purpose kClientManner("client manner");
+// Whether an OperationKind::kPublish checks counts, and whether it uses a shard channel.
+inline constexpr Purpose kPubsubForm = Purpose("pub/sub form").DefiningOperations();
 }  // namespace purposes
 
 }  // namespace paxosstore::sim

@@ -12,6 +12,7 @@ namespace {
 using ReplyKind = model::Reply::Kind;
 
 constexpr std::string_view kRefusals[] = {"OVERLOADED ",
+                                          "LOADING not done",
                                           "CLUSTERDOWN ",
                                           "ERR not done",
                                           "MOVED ",

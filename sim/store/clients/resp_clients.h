@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/runtime/event_loop.h"
+#include "core/runtime/tls.h"
 #include "sim/kernel/decisions.h"
 #include "sim/kernel/judge.h"
 #include "sim/store/clients/cluster_facts.h"
@@ -40,6 +41,7 @@ class RespClients {
     std::function<void(const std::string&)> trace = nullptr;
     LuaClients* lua = nullptr;         // If this is null, no client runs WorkloadSpec::lua.
     const ClientCuts* cuts = nullptr;  // may be null
+    const TlsContext* tls = nullptr;   // If this is null, no client uses TLS.
   };
 
   explicit RespClients(Context context);

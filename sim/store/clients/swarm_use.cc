@@ -44,6 +44,7 @@ void DrawRespUse(RandomStream& random, WorkloadSpec* workload) {
   use.blocks = draw(3, 24);
   use.messages = draw(2, 4);
   use.bursts = draw(2, 2);
+  use.subscriber_counts = use.shard_channels = {1, 3};
   use.scripts = draw(3, 16);
   use.routes = draw(2, 16);
   use.server_commands = draw(2, 8);

@@ -16,10 +16,18 @@ bool UseForeignDirectory(Mistake& mistake);
 bool UseWrongConfiguration(Mistake& mistake);
 bool UseWrongSecret(Mistake& mistake);
 
+// --- wrong_certificate.cc: the node shows a certificate that others must refuse, or none. ---
+
+bool UseWrongCertificate(Mistake& mistake);
+
 // --- wrong_addresses.cc: configuration files name an address that the node no longer has. ---
 
 bool UseStaleAddress(Mistake& mistake);
 bool ReuseAddress(Mistake& mistake);
+
+// --- wrong_declarations.cc: files declare objects that the cluster must not adopt. ---
+
+bool UseWrongDeclarations(Mistake& mistake);
 
 // --- lost_data.cc: the node forgets data, and has to recover it from the others. ---
 

@@ -22,6 +22,14 @@ constexpr Duration kCounterTimeout = Milliseconds(500);
 // A node closes a connection that has been silent for three seconds, at its next heartbeat.
 constexpr Duration kSilenceNoticedAfter = Milliseconds(3500);
 
+// Returns the setting `self` of a configuration file, or 0.
+NodeId SelfInConfig(const std::string& text) {
+  constexpr std::string_view kField = "self: ";
+  const size_t at = text.find(kField);
+  return NodeId(
+      at == text.npos ? 0 : static_cast<uint32_t>(std::stoul(text.substr(at + kField.size()))));
+}
+
 }  // namespace
 
 Mistake::Mistake(OperatorDesk* desk, std::string name, const Fault& fault)
@@ -56,6 +64,13 @@ std::vector<MachineFiles> Mistake::Reboot(
     edit(after);
     for (size_t i = 0; i < machines.size(); ++i) {
       after[i].WriteTo(cluster().computer(machines[i]));
+      // A machine that is to run another node also gets that node's certificate.
+      const NodeId self = SelfInConfig(after[i].config);
+      if (UsesTls(cluster().options()) && self != SelfInConfig(before[i].config)) {
+        cluster()
+            .computer(machines[i])
+            .WriteTree(kConfigDirectory, desk_->certificates().FilesOf(self));
+      }
       first_line_[machines[i]] = cluster().LogOf(machines[i]).size();
       if (cluster().computer(machines[i]).command().program == nullptr)
         cluster().InstallNode(machines[i], version);

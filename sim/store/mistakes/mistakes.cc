@@ -17,6 +17,7 @@ struct MistakeCase {
 };
 
 constexpr MistakeCase kMistakeCases[] = {
+    {"wrong certificate", UseWrongCertificate},  // GeneralMistakeNames omits this first entry.
     {"replaced machine", BootReplacedMachine},
     {"replaced machine and empty disk", BootReplacedMachineAndWipeAnother},
     {kRemovedMachine, BootRemovedMachine},
@@ -30,6 +31,7 @@ constexpr MistakeCase kMistakeCases[] = {
     {"stale address", UseStaleAddress},
     {"reused address", ReuseAddress},
     {"wrong secret", UseWrongSecret},
+    {"wrong declarations", UseWrongDeclarations},
     {kInterruptedFounding, InterruptFounding},
 };
 constexpr MistakeCase kWipedDiskCase = {"wiped disk", LoseDataDirectory};
@@ -57,6 +59,8 @@ void MakeMistake(OperatorDesk* desk, const MistakeCase& chosen, const Fault& fau
 }  // namespace
 
 std::span<const std::string_view> MistakeNames() { return kMistakeNames; }
+
+std::span<const std::string_view> GeneralMistakeNames() { return MistakeNames().subspan(1); }
 
 void Mistakes::Begin(const Fault& fault) {
   const MistakeCase* const chosen =

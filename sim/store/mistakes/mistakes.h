@@ -19,6 +19,8 @@ inline constexpr std::string_view kRemovedMachine = "removed machine";
 
 // Returns the names of all mistakes.
 std::span<const std::string_view> MistakeNames();
+// Returns the names from which the fault family draws. The swarm itself adds the one for TLS.
+std::span<const std::string_view> GeneralMistakeNames();
 
 class Mistakes {
  public:

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/match.h"
+#include "sim/store/nodes/no_secrets.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -41,6 +42,7 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
       options_(std::move(options)),
       programs_(std::move(programs)),
       history_(static_cast<uint32_t>(world_.objects.size())) {
+  options_.server.has_limited_users = true;
   if (world_.record) hash_.StartRecording();
   for (uint32_t i = 1; i <= world_.nodes; ++i) AddStation(AddNode(), "n" + std::to_string(i));
   for (const NodeId node : nodes()) {
@@ -48,6 +50,8 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
       if (InDifferentRegions(world_, node, other))
         network_.SetDistance(node, other, world_.between_regions);
     }
+    if (UsesTls(options_))
+      computer(node).WriteTree(kConfigDirectory, NodeCertificates().FilesOf(node));
     if (world_.initial_members > 0 && node.value() > world_.initial_members) continue;
     computer(node).WriteTree(kConfigDirectory,
                              {{kConfigFile, TextOf(InitialFile(node))},
@@ -140,6 +144,7 @@ void NodeCluster::OnLog(NodeId machine, std::string_view line) {
   line = WithoutTimeStamp(line);
   stations_[machine.value() - 1].log.emplace_back(line);
   if (observed()) Remark(machine, "logs: " + std::string(line));
+  CheckNoSecret(*this, computer(machine).name(), line);
   if (line.find(" ready: ") != line.npos) computer(machine).MarkServing();
 }
 

@@ -18,6 +18,7 @@
 #include "sim/machines/simulation.h"
 #include "sim/store/history/history.h"
 #include "sim/store/nodes/cluster_status.h"
+#include "sim/store/nodes/node_certificates.h"
 #include "sim/store/nodes/node_file.h"
 #include "sim/store/nodes/node_options.h"
 #include "sim/store/world/world_options.h"
@@ -60,6 +61,8 @@ class NodeCluster final : public Simulation {
   void Terminate(NodeId machine);
   // Sets the password that clients, the operator and new configuration files use from now on.
   void SetPassword(std::string password) { options_.server.password = std::move(password); }
+  // Sets the mode of TLS between nodes that new configuration files get.
+  void SetPeerTls(std::string mode) { options_.peer_tls = std::move(mode); }
   // Returns all lines that processes on `machine` have logged.
   const std::vector<std::string>& LogOf(NodeId machine) const;
   // Declares whether `machine` is set up wrongly on purpose. Otherwise the run fails if its node

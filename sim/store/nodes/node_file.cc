@@ -8,12 +8,28 @@
 #include "net/node/settings/shard_settings.h"
 #include "net/node/settings/text_file.h"
 #include "net/node/settings/units.h"
+#include "sim/store/nodes/node_certificates.h"
 
 namespace paxosstore::sim {
 namespace {
 
+void WriteUsers(const ServerSettings& server, NodeId self, config::Resp* resp) {
+  if (server.password.empty()) return resp->set_protected_mode(false);
+  const std::string hash = PasswordHash(server.password, self);
+  const auto add = [&](const char* name) {
+    config::User* const user = resp->add_users();
+    user->set_name(name);
+    user->set_hash(hash);
+    return user;
+  };
+  add("default");
+  if (!server.has_limited_users) return;
+  add(kReaderUser)->set_role("read");
+  add(kTenantUser)->add_key_prefixes(kTenantPrefix);
+}
+
 void WriteServerSettings(const ServerSettings& server, NodeId self, config::Resp* resp) {
-  if (!server.password.empty()) resp->add_users()->set_hash(PasswordHash(server.password, self));
+  WriteUsers(server, self, resp);
   resp->set_forward(server.forward);
   resp->set_fan_out(server.fan_out);
   if (server.output_max > 0) resp->set_output_max(std::to_string(server.output_max));
@@ -54,7 +70,7 @@ std::string ConfigText(const NodeFile& file, WorldOptions world, const NodeOptio
   WriteServerSettings(options.server, file.self, config.mutable_resp());
   settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},
                       {&world.shard, &world.store, &world.engines});
-  return settings::WriteLines(config);
+  return WithTlsSettings(settings::WriteLines(config), options);
 }
 
 }  // namespace paxosstore::sim

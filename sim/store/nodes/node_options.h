@@ -16,6 +16,7 @@ struct NodeOptions {
   bool host_names = false;
   // If false, the nodes start without a key, and accept peers that prove none.
   bool has_secret = true;
+  std::string peer_tls = "off";  // the setting `tls { peers }`
   // The size of each send and receive buffer of the simulated TCP.
   uint64_t socket_buffer_bytes = 64 << 10;
   ServerSettings server;

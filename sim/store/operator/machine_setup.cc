@@ -57,8 +57,9 @@ bool WriteMachineFiles(OperatorDesk& desk, const std::string& verb, NodeId node,
                                           WorkPath(kConfigFile)};
     if (verb == "join" && !cluster.ZoneOf(node).empty())
       arguments.insert(arguments.end(), {"--zone", cluster.ZoneOf(node)});
-    OperatorDesk::Outcome made =
-        RunWithInterruption(desk, {arguments, {{"token", token.files["token"]}}});
+    FileTree files = UsesTls(cluster.options()) ? desk.certificates().FilesOf(node) : FileTree();
+    files["token"] = token.files["token"];
+    OperatorDesk::Outcome made = RunWithInterruption(desk, {arguments, files});
     if (made.code == 0) {
       cluster.computer(node).WriteTree(kConfigDirectory,
                                        {{kConfigFile, made.files[kConfigFile] + model.settings},

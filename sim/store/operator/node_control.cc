@@ -14,8 +14,8 @@ std::string WorkPath(const std::string& name) {
 
 ToolFiles ToolFilesOf(NodeCluster& cluster, NodeId node) {
   constexpr std::string_view kKept[] = {
-      "cluster", "self",    "data_dir", "nodes", "initial_members",
-      "joins",   "threads", "shards",   "resp",  "peers"};
+      "cluster", "self", "data_dir", "nodes", "initial_members", "joins", "threads",
+      "shards",  "resp", "peers",    "tls"};
   ToolFiles copy{cluster.computer(node).ReadTree(kConfigDirectory), {}};
   std::string& config = copy.files[kConfigFile];
   const std::vector<std::string> lines = absl::StrSplit(config, '\n', absl::SkipEmpty());

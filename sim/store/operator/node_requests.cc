@@ -7,6 +7,7 @@
 #include "absl/strings/str_split.h"
 #include "net/resp/reply_parser.h"
 #include "net/resp/request_writer.h"
+#include "net/tls/tls_stream.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -19,13 +20,18 @@ class NodeExchange {
                absl::FunctionRef<bool(std::string_view)> take)
       : loop_(system.NewLoop()), unsent_(request), timeout_(timeout), take_(take) {}
 
-  // Blocks until the response is complete, the connection ends, or nothing arrives in time.
-  void Run(const Endpoint& to) {
+  // Blocks until the response is complete, the connection ends, or nothing arrives in time. The
+  // connection uses `tls` unless that is null.
+  void Run(const Endpoint& to, std::unique_ptr<TlsContext> tls = nullptr) {
     StartTimer();
     const std::unique_ptr<Pending> connecting =
-        loop_->streams().Connect(to, [this](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+        loop_->streams().Connect(to, [&](absl::StatusOr<std::unique_ptr<Stream>> stream) {
           if (!stream.ok()) return loop_->Stop();
           stream_ = *std::move(stream);
+          if (tls != nullptr) {
+            stream_ = std::make_unique<net::TlsStream>(std::move(stream_), loop_.get(),
+                                                       tls->NewClient(to.address));
+          }
           Write();
           Read();
         });
@@ -86,7 +92,9 @@ std::vector<model::Reply> Ask(OperatorDesk& desk, const Endpoint& to,
     unparsed.erase(0, unparsed.size() - rest.size());
     return replies.size() < logins + commands.size();
   };
-  NodeExchange(desk.system(), request, timeout, take).Run(to);
+  const bool needs_tls = desk.cluster().options().server.tls == "required";
+  NodeExchange(desk.system(), request, timeout, take)
+      .Run(to, needs_tls ? NewClientTls(desk.system()) : nullptr);
   if (logins > 0) {
     if (replies.empty() || replies.front() != model::Reply::Ok()) return {};
     replies.erase(replies.begin());

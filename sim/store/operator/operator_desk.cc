@@ -6,6 +6,7 @@
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_join.h"
+#include "sim/store/nodes/no_secrets.h"
 
 namespace paxosstore::sim {
 
@@ -79,6 +80,10 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
     command.on_end = [end](const ProcessEnd& how) { *end = how; };
     if (const std::string& password = cluster_->options().server.password; !password.empty())
       command.environment["REDISCLI_AUTH"] = password;
+    if (cluster_->options().server.tls != "off") {
+      machine->WriteTree(kConfigDirectory, {{kCaFile, kBothCas}});
+      command.environment["PAXOSCTL_CACERT"] = std::string(kConfigDirectory) + "/" + kCaFile;
+    }
     machine->set_command(std::move(command));
     cluster_->Start(machine->id());
   });
@@ -98,6 +103,7 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
     idle_.push_back(machine);
   });
   Trace("sees " + line + ": " + Describe(outcome));
+  CheckNoSecret(*cluster_, line, outcome.output + outcome.errors);
   return outcome;
 }
 

@@ -65,6 +65,7 @@ class OperatorDesk {
   // Returns the System of the operator's own machine, for connections to the nodes.
   System& system();
   NodeCluster& cluster() { return *cluster_; }
+  NodeCertificates& certificates() { return certificates_; }
 
  private:
   struct Job {
@@ -86,6 +87,7 @@ class OperatorDesk {
   std::deque<Computer*> idle_;  // the machines for paxosctl that run no command
   uint32_t tool_machines_ = 0;  // the number of machines for paxosctl
   std::optional<Instant> healed_at_;
+  NodeCertificates certificates_;
 };
 
 // Returns the exit code and the last output of a process as one line, for traces and failures.

@@ -37,6 +37,39 @@ absl::Status JudgeAnonymousRead(OperatorDesk& desk, NodeId node) {
   return absl::OkStatus();
 }
 
+absl::Status JudgeProtectedMode(OperatorDesk& desk, NodeId node) {
+  const CommandWords attempts[] = {{"GET", "op:any"}, {"RESET"}, {"AUTH", "default", "any"}};
+  for (const CommandWords& attempt : attempts) {
+    const std::vector<model::Reply> replies =
+        Ask(desk, desk.cluster().status().AddressOf(node), {attempt});
+    if (replies.empty()) return absl::UnavailableError("no reply");
+    if (replies[0].text.starts_with("DENIED")) continue;
+    desk.cluster().judge().Fail(resp::kLoginFirstName,
+                                "node " + ToString(node) + " is in protected mode, but answers " +
+                                    attempt[0] + " from another machine with " +
+                                    ToString(replies[0]));
+    break;
+  }
+  return absl::OkStatus();
+}
+
+// Runs one member without `protected_mode: false` for a moment. Returns whether the cluster is
+// healthy again afterwards.
+bool TryProtectedMode(OperatorDesk& desk) {
+  const NodeId node = DrawMember(desk);
+  Computer& computer = desk.cluster().computer(node);
+  const auto restart_with = [&](const std::string& text) {
+    StopNode(desk, node);
+    computer.WriteTree(kConfigDirectory, {{kConfigFile, text}});
+    StartNode(desk, node);
+  };
+  const std::string open = computer.ReadTree(kConfigDirectory)[kConfigFile];
+  restart_with(absl::StrReplaceAll(open, {{"protected_mode: false", ""}}));
+  Insist(desk, "reach node " + ToString(node), [&] { return JudgeProtectedMode(desk, node); });
+  restart_with(open);
+  return InsistOnHealth(desk);
+}
+
 }  // namespace
 
 void IntroducePassword(OperatorDesk& desk) {
@@ -44,6 +77,7 @@ void IntroducePassword(OperatorDesk& desk) {
   if (!cluster.options().server.password.empty()) return;
   const KeyBatch keys = KeyBatch::Write(desk);
   const PlannedOperation planned(cluster);
+  if (!TryProtectedMode(desk)) return;
   cluster.SetPassword(kFirstPassword);
   for (const NodeId node : cluster.nodes()) {
     AddPasswordToFile(cluster.computer(node));

@@ -6,10 +6,11 @@
 
 namespace paxosstore::sim {
 
-// Adds a password to all configuration files and restarts the nodes one after another. Each node
-// must then refuse clients without the password, and paxosctl must work in the mixed cluster. Does
-// nothing if the nodes have a password. REQUIRES: this runs as an exclusive procedure of the desk,
-// and the faults and the clients have ended.
+// Checks that a node in protected mode refuses the operator. Then adds a password to all
+// configuration files and restarts the nodes one after another. Each node must then refuse clients
+// without the password, and paxosctl must work in the mixed cluster. Does nothing if the nodes have
+// a password. REQUIRES: this runs as an exclusive procedure of the desk, and the faults and the
+// clients have ended.
 void IntroducePassword(OperatorDesk& desk);
 
 }  // namespace paxosstore::sim

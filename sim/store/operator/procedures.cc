@@ -17,18 +17,23 @@
 #include "sim/store/operator/node_requests.h"
 #include "sim/store/operator/passwords.h"
 #include "sim/store/operator/procedure_steps.h"
+#include "sim/store/operator/readiness_probes.h"
 #include "sim/store/operator/restarts.h"
+#include "sim/store/operator/tls_changes.h"
 
 namespace paxosstore::sim {
 namespace {
 
 using ChangeKind = ChangeRequest::Kind;
 
+// The list begins with the procedures for TLS.
+constexpr size_t kTlsProcedures = 2;
 constexpr std::string_view kProcedureNames[] = {
-    "health",       "stop-any-node", "rolling-restart", "rolling-upgrade", "change-secret",
-    "add",          "remove",        "replace",         "move-slots",      "rebalance",
-    "backup",       "inspect",       "export",          "metrics",         "recover",
-    "recover-keys", "stop-majority", "full-disk",       "first-password"};
+    "enable-tls",      "rotate-ca",     "health",       "stop-any-node", "rolling-restart",
+    "rolling-upgrade", "change-secret", "add",          "remove",        "replace",
+    "move-slots",      "rebalance",     "backup",       "inspect",       "export",
+    "metrics",         "recover",       "recover-keys", "stop-majority", "full-disk",
+    "first-password"};
 
 // These procedures would disturb the clients, or need a cluster without faults. So they wait for
 // the end of the run, and then run in this order.
@@ -57,6 +62,7 @@ void ReadMetrics(OperatorDesk& desk) {
                                                    " answers '" + page.substr(0, page.find('\r')) +
                                                    "'");
   }
+  RequireReadyIfQuiet(desk, node);
 }
 
 // Returns the first node from `node` on, in a circle, that is or is not a settled member, as
@@ -83,7 +89,9 @@ void RunExclusive(OperatorDesk& desk, const std::string& name, NodeId node, uint
   if (name == "health") return CheckHealth(desk);
   if (name == "stop-any-node") return StopAnyNode(desk, member, Seconds(2));
   if (name == "stop-majority") return StopMajority(desk);
-  if (name == "rolling-restart") return RestartAll(desk);
+  if (name == "rolling-restart") return static_cast<void>(RestartAll(desk));
+  if (name == "enable-tls") return EnablePeerTls(desk);
+  if (name == "rotate-ca") return RotateAuthority(desk);
   if (name == "rolling-upgrade") return UpgradeAll(desk, member);
   if (name == "change-secret") return ChangeSecret(desk);
   if (name == "add")
@@ -146,6 +154,10 @@ struct Procedures::FinalWork {
 };
 
 std::span<const std::string_view> ProcedureNames() { return kProcedureNames; }
+
+std::span<const std::string_view> GeneralProcedureNames() {
+  return ProcedureNames().subspan(kTlsProcedures);
+}
 
 Procedures::Procedures(OperatorDesk* desk) : desk_(desk), final_(std::make_shared<FinalWork>()) {
   NodeCluster& cluster = desk->cluster();

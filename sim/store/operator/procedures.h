@@ -15,6 +15,8 @@ namespace paxosstore::sim {
 
 // Returns the values that Fault::detail can have in a fault of the kind kProcedure.
 std::span<const std::string_view> ProcedureNames();
+// Returns the names from which the fault family draws. The swarm itself adds those for TLS.
+std::span<const std::string_view> GeneralProcedureNames();
 
 class Procedures {
  public:

@@ -12,6 +12,7 @@
 #include "sim/store/operator/node_control.h"
 #include "sim/store/operator/node_requests.h"
 #include "sim/store/operator/procedure_steps.h"
+#include "sim/store/operator/readiness_probes.h"
 #include "sim/store/operator/slot_holders.h"
 
 namespace paxosstore::sim {
@@ -75,9 +76,11 @@ void AwaitReturn(OperatorDesk& desk, NodeId node) {
 void StopAndStart(OperatorDesk& desk, NodeId node) {
   const PlannedOperation planned(desk.cluster());
   RestartDuringWrite(desk, node, [&] {
+    ProbeReadinessMeanwhile(desk, node);
     StopNode(desk, node);
     desk.Sleep(desk.Draw("operator's pause").Between({}, Milliseconds(200)));
     StartNode(desk, node);
+    ProbeReadinessMeanwhile(desk, node);
     AwaitReturn(desk, node);
   });
 }
@@ -172,6 +175,9 @@ void StopMajority(OperatorDesk& desk) {
                                 "a majority of the replicas of slot " + std::to_string(slot) +
                                     " is down, but `health` ends with " + Describe(health));
   }
+  for (const NodeId node : holders->HoldersOf(slot)) {
+    if (!commands.contains(node)) RequireNotReady(desk, node);
+  }
   for (auto& [node, command] : commands) EnableNode(desk, node, std::move(command));
   AwaitHealthy(desk, Seconds(2));
 }
@@ -184,8 +190,8 @@ void RestartNode(OperatorDesk& desk, NodeId node) {
   StopAndStart(desk, node);
 }
 
-void RestartAll(OperatorDesk& desk) {
-  if (ToleratesAStop(desk.cluster())) RollThrough(desk, desk.cluster().nodes(), [](NodeId) {});
+bool RestartAll(OperatorDesk& desk) {
+  return ToleratesAStop(desk.cluster()) && RollThrough(desk, desk.cluster().nodes(), [](NodeId) {});
 }
 
 void UpgradeAll(OperatorDesk& desk, NodeId node) {

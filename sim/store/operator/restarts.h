@@ -21,7 +21,8 @@ void RestartNode(OperatorDesk& desk, NodeId node);
 
 // The next three restart the running nodes one after another, each when the cluster is healthy.
 // They stop early a few seconds after the faults have ended, in a state that can last.
-void RestartAll(OperatorDesk& desk);
+// Returns false if it has not restarted them all.
+bool RestartAll(OperatorDesk& desk);
 // Replaces the old version on all nodes that play one. First rolls `node` back to that version.
 void UpgradeAll(OperatorDesk& desk, NodeId node);
 // Changes the cluster's secret, or gives it its first one, in two rounds and at most once in a run.

@@ -229,11 +229,19 @@ constexpr std::array kPromises = {
     PromiseRow{"publish follows earlier writes",
                "A subscriber can read what the publisher wrote on the same connection before the "
                "message."},
+    PromiseRow{"every node counts all subscribers",
+               "Between healthy nodes, the counts of PUBLISH and PUBSUB reflect every SUBSCRIBE "
+               "and UNSUBSCRIBE that was confirmed before."},
     PromiseRow{"memory for a connection is bounded",
                "A node pauses or closes a connection whose client does not read."},
     PromiseRow{
         "nothing runs before a login",
-        "If the node has a password, it executes no command of a client that has not logged in."},
+        "If the node has a password, it executes no command of a client that has not logged in. "
+        "In protected mode, it executes no command from another machine."},
+    PromiseRow{"users stay within their rights",
+               "A user can do what its role and its key prefixes allow, and nothing else."},
+    PromiseRow{"no secret is logged",
+               "No node and no paxosctl command prints a password, a hash, a key or a join token."},
     PromiseRow{"a flood keeps no client out",
                "Connections that never log in do not keep out a client that has the password."},
     PromiseRow{"scripts get fresh times and numbers",
@@ -245,6 +253,9 @@ constexpr std::array kPromises = {
     PromiseRow{"health is true",
                "If `paxosctl health` exits with 0, all members are up, and any one of them may be "
                "stopped."},
+    PromiseRow{"readiness is true",
+               "/readyz succeeds in a healthy cluster, but not at a node that is starting, is "
+               "stopping, has failed or has lost its majority."},
     PromiseRow{"commands do what they say",
                "A command of paxosctl that exits with 0 has done what it reports."},
     PromiseRow{"commands succeed without faults",

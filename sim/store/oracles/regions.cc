@@ -12,6 +12,8 @@ bool ConcernsOtherGroups(NodeId from, const Configuration& members, const Messag
   // A fetch names no object. The request that it belongs to has already been checked.
   if (const auto* passed = std::get_if<ForwardQuery>(&message.body))
     return passed->fetch.has_value() || !members.Holds(from, passed->request.object);
+  if (const auto* waiters = std::get_if<WaiterNotice>(&message.body))
+    return !members.Holds(from, waiters->object);
   if (const auto* listing = std::get_if<ListQuery>(&message.body)) return listing->with_keys;
   return std::holds_alternative<RejoinQuery>(message.body) ||
          std::holds_alternative<RejoinReply>(message.body);
@@ -50,6 +52,12 @@ bool Regions::IsPollOrAnswer(NodeId from, NodeId to, ShardId shard, const Messag
 void Regions::OnSend(NodeId from, NodeId to, ShardId shard, ConfigurationId newest,
                      const Message& message) {
   if (!are_apart_(from, to)) return;
+  const auto* const waiters = std::get_if<WaiterNotice>(&message.body);
+  if (waiters != nullptr) {
+    // Like a forwarded request, a subscription from another region may be answered.
+    if (waiters->subscribes) subscriptions_.emplace(shard, from, to);
+    if (subscriptions_.contains({shard, to, from})) return;
+  }
   if (message.configuration == newest && IsPollOrAnswer(from, to, shard, message)) return;
   const auto at_home = at_home_.find({from, shard});
   const bool may_cross = std::holds_alternative<ForwardReply>(message.body) ||

@@ -50,6 +50,8 @@ class Regions {
   // Records for each pair of nodes which one last sent the other a heartbeat that asks for an
   // answer (a poll), as (shard, polling node, polled node).
   std::set<std::tuple<ShardId, NodeId, NodeId>> polls_;
+  // The shard, the sender and the receiver of each subscription to WaiterNotices between regions.
+  std::set<std::tuple<ShardId, NodeId, NodeId>> subscriptions_;
 };
 
 }  // namespace paxosstore::sim

@@ -161,6 +161,8 @@ std::vector<std::string> Differences(const sim::Scenario& scenario, const Means&
         "machine would fail them");
   }
   if (!scenario.node.has_secret) lines.push_back("not done: secret: nodes always have one");
+  if (scenario.node.server.tls != "off" || scenario.node.peer_tls != "off")
+    lines.push_back("not done: tls: nodes use plaintext");
   if (!scenario.latency_bounds.empty()) {
     lines.push_back("not done: checks.latency: its bounds are in virtual time");
   }

@@ -80,6 +80,10 @@ std::string EtcdCommand(const std::vector<std::string>& hosts) {
 sim::NodeOptions RealNodeOptions(const sim::Scenario& scenario) {
   sim::NodeOptions options = scenario.node;
   options.server.forward = true;
+  options.server.tls = options.peer_tls = "off";
+  // The clients are not on loopback. Older binaries do not know `protected_mode`, but all versions
+  // accept a password.
+  if (options.server.password.empty()) options.server.password = "paxsim";
   return options;
 }
 
@@ -99,7 +103,7 @@ absl::StatusOr<std::vector<NodePlan>> PlanNodes(const sim::Scenario& scenario,
     RETURN_IF_ERROR(WritePrivately(plan.folder + "/cluster.secret",
                                    std::string(kKey) + (other_binary.empty() ? "" : "unproven\n")));
     plan.argv = {binary, "--config", path, "--any-size"};
-    plan.address.password = scenario.node.server.password;
+    plan.address.password = RealNodeOptions(scenario).server.password;
     plan.other_binary = other_binary;
     plan.is_initial_member =
         scenario.world.initial_members == 0 || self <= scenario.world.initial_members;

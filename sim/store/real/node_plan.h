@@ -33,7 +33,7 @@ struct NodePlan {
 };
 
 // Returns the scenario's options for real nodes. These always forward requests, because each of
-// them has to answer the final reads.
+// them has to answer the final reads, and they always have a password.
 sim::NodeOptions RealNodeOptions(const sim::Scenario& scenario);
 
 // Creates the directories `folder`/node-1 ..., writes a configuration file with the scenario's

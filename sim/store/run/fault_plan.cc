@@ -17,7 +17,7 @@ FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed) {
       seed, scenario.faults,
       {kFaultsBegin, Instant{} + scenario.fault_time, scenario.world.nodes, scenario.world.link},
       {scenario.world.initial_members, CountMovables(scenario.world), scenario.world.store.repair,
-       scenario.world.majority_may_be_lost, ProcedureNames(), MistakeNames()});
+       scenario.world.majority_may_be_lost, GeneralProcedureNames(), GeneralMistakeNames()});
   // Families such as the aimed faults draw from all kinds.
   if (scenario.level == Level::kNodes)
     std::erase_if(plan, [](const Fault& fault) { return NeedsShards(fault.kind); });

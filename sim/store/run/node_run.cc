@@ -89,6 +89,7 @@ NodeRun::~NodeRun() {
 }
 
 int NodeRun::RunClients(System& system) {
+  const std::unique_ptr<TlsContext> tls = NewClientTls(system);
   const std::unique_ptr<EventLoop> loop = system.NewLoop();
   RespClients::Context context{loop.get(),
                                &cluster_.status(),
@@ -100,6 +101,7 @@ int NodeRun::RunClients(System& system) {
   context.tape = OperationLog();
   context.lua = LoadLua(&judge());
   context.cuts = &cuts_;
+  if (scenario_.node.server.tls != "off") context.tls = tls.get();
   if (recorder_ != nullptr) context.observer = recorder_->clients();
   if (cluster_.observed())
     context.trace = [this](const std::string& line) {

@@ -143,6 +143,13 @@ bool RepairPhase::StartLoad() {
   load_.emplace(&world_, writer_, spec_.pause,
                 spec_.load == Load::kHotKey ? HotWrite : NewKeyWrite);
   if (spec_.load == Load::kHotKey) return true;
+  if (spec_.damage == Damage::kMissedWrites && world_.options().shard.repair_slowdown_max > 1) {
+    // Slow disks make the writes slower than usual, so that the replicas throttle their repair.
+    for (const NodeId node : world_.nodes())
+      injector_.Inject(
+          {.at = world_.now(), .kind = faults::kSlowDisk, .node = node, .least = Milliseconds(8)});
+    if (!pass_(BackgroundTimesOf(world_).anti_entropy_round * 2)) return false;
+  }
   const BackgroundTimes times = BackgroundTimesOf(world_);
   if (spec_.damage == Damage::kMissedWrites) return pass_(times.anti_entropy_round);
   return spec_.damage != Damage::kLogRot || pass_(times.scrub_round);

@@ -29,6 +29,7 @@ constexpr SwarmPart kSwarmParts[] = {
     {"swarm end phases", DrawEndPhases, Level::kShards},
     {"swarm buggify", DrawBuggify},
     {"swarm whole nodes", DrawWholeNodes, Level::kNodes},
+    {"swarm tls", DrawTls, Level::kNodes},
     {"swarm bundles", DrawBundles},
 };
 

@@ -24,6 +24,8 @@ void DrawFocus(RandomStream& random, Scenario* scenario);
 void DrawEndPhases(RandomStream& random, Scenario* scenario);
 // Fits what the other parts have drawn to Level::kNodes, and draws what only that level has.
 void DrawWholeNodes(RandomStream& random, Scenario* scenario);
+// Gives a quarter of the runs with whole nodes TLS, and a procedure or a mistake that concerns it.
+void DrawTls(RandomStream& random, Scenario* scenario);
 // Draws the limit on the items of a bundle, and whether one node is too old for bundles. It gives
 // some runs of whole nodes long pipelines.
 void DrawBundles(RandomStream& random, Scenario* scenario);

@@ -27,6 +27,7 @@ constexpr Focus kFocuses[] = {
     {2, DrawLostDiskRun},
     {3, DrawDamageRun},
     {8, DrawWideBundlesRun, /*keeps_faults=*/true},
+    {1, DrawThrottledRepairRun},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.

@@ -40,6 +40,30 @@ void DrawBusyRepairRun(RandomStream& random, Scenario* scenario) {
   scenario->idle = true;
 }
 
+// A node misses writes in the repair phase, while repair is throttled and new keys keep coming.
+void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  WorldOptions& world = scenario->world;
+  world.shard = {.heartbeat_every = Milliseconds(125),
+                 .anti_entropy_every = Milliseconds(125),
+                 .anti_entropy_objects = 2};
+  world.link.latency = LinkOptions().latency;
+  world.disk.sync_latency = DiskOptions().sync_latency;
+  scenario->workload = {.clients = 6,
+                        .objects = 12,
+                        .hot = {},
+                        .mix = {{"set", 1}, {"get", 9}},
+                        .think = Milliseconds(3),
+                        .sticky = {}};
+  // The replicas learn their usual latency only once the repair after their start has ended.
+  scenario->fault_time = Milliseconds(2500);
+  scenario->event_budget = 100'000;
+  scenario->grace = Milliseconds(100);
+  scenario->idle = true;
+  scenario->repair = {RepairSpec::Damage::kMissedWrites, RepairSpec::Load::kNewKeys,
+                      random.Between(Milliseconds(8), Milliseconds(16))};
+}
+
 // A node loses its disk in the repair phase, under a load that its repair has to keep up with.
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 6 : 3);

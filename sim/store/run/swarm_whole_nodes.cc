@@ -35,7 +35,7 @@ void DrawNodeOptions(RandomStream& random, Scenario* scenario) {
 }
 
 void DrawServerSettings(RandomStream& random, ServerSettings* server) {
-  if (random.Below(4) == 0) server->password = "secret";
+  if (random.Below(4) == 0) server->password = "s3same";
   server->forward = random.Below(5) != 0;
   server->fan_out = random.Below(8) != 0;
   if (random.Below(2) == 0) server->output_max = 1 << 20;
@@ -81,7 +81,7 @@ void KeepPlannedOperations(Scenario* scenario) {
 std::string_view DrawMistakeName(RandomStream& random, const WorldOptions& world) {
   const uint32_t members = world.initial_members > 0 ? world.initial_members : world.nodes;
   if (members > 3 && random.Below(3) == 0) return kRemovedMachine;
-  std::vector<std::string_view> names(MistakeNames().begin(), MistakeNames().end());
+  std::vector<std::string_view> names(GeneralMistakeNames().begin(), GeneralMistakeNames().end());
   std::erase(names, kInterruptedFounding);
   std::erase(names, kRemovedMachine);
   return names[random.Below(names.size())];
@@ -95,6 +95,25 @@ void AddMistake(RandomStream& random, std::string_view name, Instant at, Scenari
 }
 
 }  // namespace
+
+void DrawTls(RandomStream& random, Scenario* scenario) {
+  if (random.Below(4) != 0) return;
+  constexpr const char* kModes[] = {"off",      "optional", "required",
+                                    "required", "required", "required"};
+  NodeOptions& node = scenario->node;
+  node.server.tls = kModes[random.Below(4)];
+  node.peer_tls = kModes[random.Below(std::size(kModes))];
+  const Instant at = Instant() + std::min(random.Between(Milliseconds(300), Milliseconds(900)),
+                                          scenario->fault_time);
+  const bool is_required = node.peer_tls == "required";
+  if (is_required && scenario->faults.mistakes.on()) {
+    AddMistake(random, "wrong certificate", at, scenario);
+  } else if (scenario->faults.procedures.on() || scenario->faults.mistakes.on()) {
+    scenario->events.push_back(
+        {.at = at, .kind = faults::kProcedure, .detail = is_required ? "rotate-ca" : "enable-tls"});
+    scenario->events.back().node = NodeId(1);
+  }
+}
 
 void DrawWholeNodes(RandomStream& random, Scenario* scenario) {
   DrawNodeOptions(random, scenario);

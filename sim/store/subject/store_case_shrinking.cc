@@ -64,6 +64,7 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure& fail
     set([](Scenario& s) { s.node.threads = 1; });
     set([](Scenario& s) { s.node.host_names = false; });
     set([](Scenario& s) { s.node.has_secret = true; });
+    if (scenario_.node.peer_tls != "off") set([](Scenario& s) { s.node.peer_tls = "off"; });
     set([](Scenario& s) { s.node.socket_buffer_bytes = NodeOptions().socket_buffer_bytes; });
     set([](Scenario& s) { s.node.server = {}; });
   }

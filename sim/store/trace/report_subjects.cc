@@ -30,6 +30,7 @@ ReportSubject About(const Heartbeat&) { return {}; }
 ReportSubject About(const VersionDigestReply&) { return {}; }
 ReportSubject About(const ForwardQuery& m) { return {m.request.object, {}}; }
 ReportSubject About(const ForwardReply&) { return {}; }
+ReportSubject About(const WaiterNotice& m) { return {m.object, EntryId()}; }
 ReportSubject About(const MembersNotice&) { return {}; }
 
 ReportSubject About(const StateReport& r) { return {r.object, r.entry}; }

@@ -154,6 +154,9 @@ struct RespUse {
   Ratio counts, split_commands, jobs, blocks, messages, scripts, routes, server_commands, logins,
       garbage, slow_readers;
   Ratio bursts;  // the chance that an OperationKind::kPublish sends 5 MiB
+  // The chances that an OperationKind::kPublish checks the counts of subscribers, and that it
+  // otherwise uses a shard channel.
+  Ratio subscriber_counts, shard_channels;
 };
 
 struct WorkloadSpec {

@@ -70,6 +70,9 @@ struct BodySize {
   uint64_t operator()(const ForwardQuery& m) const {
     return m.request.object.size() + BytesOf(m.request);
   }
+  uint64_t operator()(const WaiterNotice& m) const {
+    return m.object.size() + 20 * m.waiters.size();
+  }
   uint64_t operator()(const MembersNotice& m) const { return Encode(m.configuration).size(); }
   uint64_t operator()(const ForwardReply& m) const {
     if (m.piece.has_value()) return m.piece->bytes.size();

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <malloc.h>
 
+#include "core/model/attached_messages.h"
 #include "core/model/key_table.h"
 #include "core/model/reply_codec.h"
 #include "core/model/seed.h"
@@ -73,6 +74,7 @@ TEST(ScriptTest, WhatFunctionsDoCountsToo) {
            "local t = {} for i = 1, 1e5 do t[i] = i end while true do t[1e5] = table.remove(t, 1) "
            "end",
            "while true do pcall(error) end",
+           "local s = (' '):rep(1e6) while true do struct.size(s) end",
        }) {
     EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;
   }
@@ -185,7 +187,8 @@ TEST(ScriptTest, HasNoEffectIfALimitEndsIt) {
              "redis.call('setrange', '{k}a', 2e7, 'x')",
              "redis.call('publish', 'channel', 'x')",
              "redis.call('get', 'another tag')",
-             "redis.setresp(3)",
+             "redis.call('dbsize')",
+             "redis.call('keys', 'k*')",
          }) {
       WholeState state = before;
       const Evaluation result = RunCommand({"eval", writes + ending, "1", "k"}, state);
@@ -241,6 +244,58 @@ TEST(ScriptTest, WhatIsRandomFollowsFromItsSeed) {
   };
   EXPECT_EQ(run(1), run(1));
   EXPECT_NE(run(1), run(2));
+}
+
+TEST(ScriptTest, ItsMessagesShareTheFateOfItsWrites) {
+  const auto messages_of = [](const char* name, const std::string& ending) {
+    const std::string source =
+        "redis.call('publish', 'a', 1) redis.call('SPUBLISH', 'b', 2) " + ending;
+    Command command = std::get<Command>(ParseCommand({name, source, "1", "k"}));
+    command.submission = UINT64_MAX;
+    WholeState state;
+    Reply reply = DecodeReplies(EncodeReplies({Evaluate(command, state).reply}))->at(0);
+    const AttachedMessages attached = DetachMessages(reply);
+    EXPECT_EQ(attached.submission, UINT64_MAX);
+    return attached.messages;
+  };
+  const std::vector<ChannelMessage> both = {{false, "a", "1"}, {true, "b", "2"}}, none;
+  EXPECT_EQ(messages_of("eval", "local t = {} t[1] = t return t"), both);
+  EXPECT_EQ(messages_of("eval", "error('own')"), both);
+  EXPECT_EQ(messages_of("eval", "redis.call('get', 'other')"), none);
+  EXPECT_EQ(messages_of("eval", "for i = 1, 11 do redis.call('publish', 'a', ('x'):rep(1e6)) end"),
+            none);
+  EXPECT_EQ(messages_of("eval_ro", ""), none);
+}
+
+// Redis 7.0 refuses most of these commands in scripts.
+TEST(ScriptTest, BlockingCommandsReturnAtOnce) {
+  WholeState state;
+  EXPECT_EQ(RunLua("return redis.call('blpop', 'k', 0)", state), Reply::Null());
+  EXPECT_EQ(RunLua("redis.call('rpush', 'k', 'a') return redis.call('brpop', 'k', 0)[2]", state),
+            Reply::Bulk("a"));
+}
+
+TEST(ScriptTest, ScansReturnEachNameOnceWhileNamesAreDeleted) {
+  WholeState state;
+  RunLua(
+      "for i = 1, 9000 do redis.call('set', '{k}s' .. i, i) redis.call('hset', '{k}z', i, i) end",
+      state);
+  MoveKeysToElements(state.head, state.elements);
+  const auto scan = [&state](const std::string& call, const std::string& remove) {
+    return ToString(RunLua(
+        "local cursor, items, pages = 0, 0, 0 repeat local page = redis.call(" + call +
+            ") cursor, items, pages = tonumber(page[1]), items + #page[2], pages + 1 redis.call(" +
+            remove + ", page[2][1]) until cursor == 0 return {items, pages}",
+        state));
+  };
+  EXPECT_EQ(scan("'scan', cursor, 'match', '{k}s*'", "'del'"), "[(integer) 9000, (integer) 3]");
+  EXPECT_EQ(scan("'hscan', '{k}z', cursor", "'hdel', '{k}z'"), "[(integer) 18000, (integer) 3]");
+}
+
+TEST(ScriptTest, ScansDoNotReachOtherObjects) {
+  for (const std::string call :
+       {"'keys', '*'", "'keys', '{k*'", "'keys', '{j}*'", "'scan', 0", "'hscan', 'j', 0"})
+    EXPECT_THAT(ErrorOf("return redis.call(" + call + ")"), HasSubstr("a restriction")) << call;
 }
 
 TEST(ScriptTest, NestedValuesHaveAnEnd) {

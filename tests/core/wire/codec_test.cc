@@ -55,6 +55,7 @@ TEST(CodecTest, EveryKindOfMessageSurvivesTheTripInOneFrame) {
   FrameWriter writer;
   writer.Speak(kProtocolVersion);
   std::vector<Message> sent = AllKinds();
+  sent.emplace_back(WaiterNotice{"q", NodeId(4), {{7, EntryId(9), {1, UINT64_MAX}}}, true});
   // With what releases before 0.3.0 leave out.
   sent.emplace_back(ListQuery{UINT64_MAX, "after", 7, true});
   sent.emplace_back(ListReply{3, {"x", "", "y"}, false, "z"});
@@ -89,6 +90,13 @@ TEST(CodecTest, ReusedBuffersLeakNothingIntoTheNextMessage) {
   }
 }
 
+TEST(CodecTest, AnOlderNodeIsSentNoWaiterNotice) {
+  FrameWriter writer;
+  writer.Speak(kProtocolOfWaiters - 1);
+  EXPECT_TRUE(writer.Add(Message(WaiterNotice{"q", NodeId(4), {}})));
+  EXPECT_EQ(writer.bytes(), 0u);
+}
+
 TEST(CodecTest, HelloHasAFrameOfItsOwn) {
   FrameWriter writer;
   const Hello hello{0xfeedfacecafebeef, NodeId(3), ShardId(1), Incarnation(12), "because"};
@@ -112,7 +120,13 @@ TEST(CodecTest, RelayMessagesSurviveTheTrip) {
   FrameWriter writer;
   PacketReader reader;
   DecodedPacket packet;
-  const RelayMessage messages[] = {RelaySegment{1, 2, 3, 4, "bytes"}, RelayAck{5, 6}};
+  const RelayMessage messages[] = {
+      RelaySegment{1, 2, 3, 4, "bytes", {3, 7}},
+      RelayAck{5, 6},
+      CountAck{},
+      CountAck{7},
+      CountUpdate{8, true, false},
+      CountUpdate{9, false, true, {{SubscriptionKind::kShardChannel, "a", 2}}}};
   for (const RelayMessage& message : messages) {
     writer.AddRelay(message);
     ASSERT_TRUE(reader.Decode(Payloads(Frames(writer)).at(0), &packet).ok());

@@ -156,6 +156,7 @@ bool Same(const ForwardQuery& a, const ForwardQuery& b) {
   return a.round == b.round && All(a.request) == All(b.request) && a.newer_than == b.newer_than &&
          a.fetch == b.fetch && a.ticket == b.ticket;
 }
+bool Same(const WaiterNotice& a, const WaiterNotice& b) { return a == b; }
 bool Same(const MembersNotice& a, const MembersNotice& b) {
   return a.configuration == b.configuration && a.taken_over == b.taken_over;
 }

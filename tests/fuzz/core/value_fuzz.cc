@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "core/base/check.h"
+#include "core/cluster/declaration_record.h"
 #include "core/elements/element_batch.h"
 #include "core/model/object_state.h"
 #include "core/model/reply_codec.h"
@@ -31,6 +32,9 @@ FUZZ_TARGET(core_value) {
   }
   if (const auto replies = model::DecodeReplies(bytes); replies.ok()) {
     CHECK(model::DecodeReplies(model::EncodeReplies(*replies)).ok());
+  }
+  if (const auto record = DecodeDeclarationRecord(bytes)) {
+    CHECK(record->agreed.Uses(record->agreed.ObjectOf(0, ToString(record->agreed))));
   }
   static_cast<void>(model::DecodeTableSchema(bytes));
   return 0;

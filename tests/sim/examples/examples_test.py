@@ -77,6 +77,13 @@ class Library(unittest.TestCase):
         build("properties", "properties/build")
         run("RC_PARAMS=seed=1 properties/build/tutorial")
 
+    def test_programs_that_were_written_for_releases_build_and_pass(self):
+        projects = glob.glob("tests/data/releases/*/CMakeLists.txt")
+        self.assertTrue(projects)
+        for number, project in enumerate(projects):
+            build(os.path.dirname(os.path.abspath(project)), f"release-{number}")
+            run(f"RC_PARAMS='seed=1 max_success=20' release-{number}/api_user")
+
     def test_the_guide_shows_the_first_test_and_the_examples_are_short(self):
         first = read("sim/examples/tutorial/step1.cc")
         self.assertIn(first, read("sim/README.md"))

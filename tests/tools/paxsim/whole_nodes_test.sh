@@ -21,6 +21,19 @@ holds ThePageHasTheLogs grep -q 'ready: clients are served' "$work/run.html"
 expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug WrongSecretAdmitted --out "$work/small.failure.textproto"
 expect AndReplayed 1 'bit for bit' replay "$work/small.failure.textproto"
 
+cat >"$work/tls.textproto" <<'END'
+level: "nodes"
+repair: true
+node { tls_clients: "required" }
+workload { clients: 1 think: "100ms" }
+event { at: "600ms" procedure { name: "enable-tls" node: 1 } }
+event { at: "700ms" procedure { name: "rotate-ca" node: 1 } }
+event { at: "800ms" mistake { name: "wrong certificate" node: 2 variant: 0 } }
+phases { faults: "45s" grace: "500ms" calm: "200ms" }
+END
+expect TlsIsSwitchedOnAndEnforced 0 'mistake: wrong certificate' run "$work/tls.textproto"
+expect AReloadWithoutEffectIsFound 1 'cannot get a healthy cluster' run "$work/tls.textproto" --bug ReloadKeepsCertificates
+
 sed '/^level/d' "$work/small.textproto" >"$work/shards.textproto"
 expect ProceduresNeedWholeNodes 2 'level: has to be "nodes"' run "$work/shards.textproto"
 sed 's/wrong secret/wrong turn/' "$work/small.textproto" >"$work/unknown.textproto"

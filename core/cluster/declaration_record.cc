@@ -1,0 +1,54 @@
+#include "core/cluster/declaration_record.h"
+
+#include "core/base/codec.h"
+
+namespace paxosstore {
+namespace {
+
+void PutDeclared(std::string& out, const DeclaredObjects& declared) {
+  PutVarint(out, declared.names().size());
+  for (const std::string& name : declared.names()) PutBytes(out, name);
+}
+
+bool ReadDeclared(Decoder& in, DeclaredObjects& declared) {
+  for (uint64_t left = in.Varint(); left > 0; --left) {
+    if (!declared.Add(std::string(in.Bytes())).ok()) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+std::string Encode(const DeclarationRecord& record) {
+  std::string out;
+  PutVarint(out, record.revision);
+  PutDeclared(out, record.agreed);
+  PutVarint(out, record.next.has_value() ? 1 : 0);
+  if (record.next.has_value()) PutDeclared(out, *record.next);
+  PutVarint(out, record.requests.size());
+  for (const auto& [node, checksum] : record.requests) {
+    PutVarint(out, node.value());
+    PutVarint(out, checksum);
+  }
+  PutVarint(out, record.paused.size());
+  for (const NodeId node : record.paused) PutVarint(out, node.value());
+  return out;
+}
+
+std::optional<DeclarationRecord> DecodeDeclarationRecord(std::string_view bytes) {
+  Decoder in(bytes);
+  DeclarationRecord record;
+  record.revision = in.Varint();
+  if (!ReadDeclared(in, record.agreed)) return std::nullopt;
+  if (in.Varint() != 0 && !ReadDeclared(in, record.next.emplace())) return std::nullopt;
+  for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left) {
+    const NodeId node(in.Varint32());
+    record.requests[node] = in.Varint32();
+  }
+  for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left)
+    record.paused.emplace(in.Varint32());
+  if (Encode(record) != bytes) return std::nullopt;
+  return record;
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,45 @@
+// The record in which a cluster agrees on its declared objects. It is the only string of the
+// internal object kDeclarationsObject, and is changed only by compare-and-set. The protocol is in
+// net/node/declaration_agreement.h.
+//
+// The encoding consists of varints, and of strings with a varint length:
+//   the revision
+//   the number of agreed objects, and their names
+//   0, or 1 and the next objects in the same form
+//   the number of requests, and for each its node and its checksum
+//   the number of paused nodes, and their ids
+#ifndef PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
+#define PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "core/base/ids.h"
+#include "core/cluster/declared_objects.h"
+
+namespace paxosstore {
+
+struct DeclarationRecord {
+  // Every write increments the revision, so that a delayed write cannot succeed.
+  uint64_t revision = 0;
+  DeclaredObjects agreed;
+  // The declarations to which a change is in progress.
+  std::optional<DeclaredObjects> next;
+  // For each member whose file differs from `agreed`, a checksum of the declarations in that file.
+  std::map<NodeId, uint32_t> requests;
+  // The members that have stopped serving the keys that the change to `next` would move.
+  std::set<NodeId> paused;
+  friend bool operator==(const DeclarationRecord&, const DeclarationRecord&) = default;
+};
+
+std::string Encode(const DeclarationRecord& record);
+// Returns nullopt unless `bytes` is exactly one result of Encode.
+std::optional<DeclarationRecord> DecodeDeclarationRecord(std::string_view bytes);
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_

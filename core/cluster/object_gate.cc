@@ -1,0 +1,59 @@
+#include "core/cluster/object_gate.h"
+
+#include <utility>
+
+#include "core/base/decision.h"
+#include "core/base/planted_bug.h"
+#include "core/cluster/members_object.h"
+#include "core/model/whole_state.h"
+
+namespace paxosstore {
+namespace {
+
+constexpr char kDeclarationsUnread[] = "this node has not read the cluster's single_objects yet";
+constexpr char kDeclarationsNotAgreed[] =
+    "the nodes have not agreed on the single_objects for this key yet; see single_objects_state in "
+    "INFO";
+
+}  // namespace
+
+const char* ObjectGate::FindRefusal(const Request& request) const {
+  const std::string& object = request.object;
+  if (request.commands.empty() || IsInternalObject(object)) return nullptr;
+  if (!node_->NeedsRecord()) return IsDeclaredObject(object) ? kDeclarationsNotAgreed : nullptr;
+  if (!record_.has_value()) return kDeclarationsUnread;
+  const bool is_used = record_->agreed.Uses(object);
+  const bool will_be_used = record_->next.has_value() ? record_->next->Uses(object) : is_used;
+  // A change lists the keys of the objects that it has paused.
+  if (model::IsAboutWholeObject(request.commands[0]))
+    return is_used || !will_be_used ? nullptr : kDeclarationsNotAgreed;
+  return is_used && (will_be_used || PLANTED_BUG(kMovingKeysServed)) ? nullptr
+                                                                     : kDeclarationsNotAgreed;
+}
+
+void ObjectGate::Correct(const Request& request, Result& result) const {
+  if (request.commands.empty() || IsInternalObject(request.object)) return;
+  if (const char* const why = FindRefusal(request)) {
+    DECISION(request.object, "withholds the result of {}: {}", request, why);
+    result = {MayWrite(request) ? Outcome::kUnknown : Outcome::kRefused, {}, EntryId(), why};
+  } else if (!record_->agreed.Uses(request.object)) {
+    // A write that was never acknowledged may have reached the object after the change. Scans and
+    // backups must not show its key.
+    model::WholeState empty;
+    result.replies = {model::Evaluate(request.commands[0], empty).reply};
+  }
+}
+
+void ObjectGate::Follow(const DeclarationRecord& record, uint64_t joins) {
+  if (joins >= joined_at_) record_ = record;
+}
+
+// A change does not wait for nodes that are not members, so what this node has read as one of them
+// may be outdated.
+void ObjectGate::SetMember(bool is_member) {
+  if (std::exchange(is_member_, is_member) || !is_member) return;
+  record_.reset();
+  joined_at_ = node_->CountJoin();
+}
+
+}  // namespace paxosstore

@@ -1,0 +1,58 @@
+// Keeps a replica from serving an object that is not the home of its keys under the cluster's
+// declarations. Every request ends at a replica, so it does no harm if the node that has chosen the
+// request's object knows outdated declarations. Only the shard's thread may use its gate.
+#ifndef PAXOSSTORE_CORE_CLUSTER_OBJECT_GATE_H_
+#define PAXOSSTORE_CORE_CLUSTER_OBJECT_GATE_H_
+
+#include <cstdint>
+#include <optional>
+
+#include "core/cluster/declaration_record.h"
+#include "core/messages/request.h"
+
+namespace paxosstore {
+
+class ObjectGate {
+ public:
+  // The state that the gates of all shards of a node share.
+  class NodeState {
+   public:
+    virtual ~NodeState() = default;
+    // Returns whether a replica must know the record of declarations in order to serve any key.
+    virtual bool NeedsRecord() const = 0;
+    // Records that the node has become a member of a shard, and returns how often it has done so.
+    virtual uint64_t CountJoin() = 0;
+  };
+
+  // `node` must outlive the gate.
+  explicit ObjectGate(NodeState* node) : node_(node) {}
+
+  // Returns why `request` must be refused, or null if it may begin.
+  const char* Refusal(const Request& request) const {
+    return node_->NeedsRecord() || request.object[0] == '{' ? FindRefusal(request) : nullptr;
+  }
+  // Replaces a successful `result` that must not be shown, because the declarations have changed or
+  // become known since its request began.
+  void Review(const Request& request, Result& result) const {
+    if (node_->NeedsRecord() && result.outcome == Outcome::kOk) Correct(request, result);
+  }
+
+  // Adopts `record`, unless this node has joined the shard since its count of joins had the
+  // value `joins`, which must be from before the record was read.
+  void Follow(const DeclarationRecord& record, uint64_t joins);
+  // Call this with the initial members of the shard, and before it serves under any new ones.
+  void SetMember(bool is_member);
+
+ private:
+  const char* FindRefusal(const Request& request) const;
+  void Correct(const Request& request, Result& result) const;
+
+  NodeState* node_;
+  std::optional<DeclarationRecord> record_;
+  bool is_member_ = true;
+  uint64_t joined_at_ = 0;  // the node's count of joins after it has last joined this shard
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_CLUSTER_OBJECT_GATE_H_

@@ -1,0 +1,244 @@
+#include "net/node/declaration_agreement.h"
+
+#include <spdlog/logger.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/check.h"
+#include "core/base/crc32c.h"
+#include "core/base/decision.h"
+#include "core/cluster/members_object.h"
+#include "core/runtime/backoff.h"
+#include "core/runtime/files.h"
+#include "net/node/data_identity.h"
+#include "net/node/declaration_checks.h"
+#include "net/server/server_command.h"
+
+namespace paxosstore {
+namespace {
+
+// The delays between reads of the record, while this node waits for others and while it does not.
+constexpr ExponentialBackoff kReadsWhileWaiting{Milliseconds(4), Milliseconds(100)};
+constexpr Duration kReadRecordEvery = Seconds(1);
+// A search for keys ends at the first one. If it takes long all the same, the pause grows with it.
+constexpr Duration kSearchKeysEvery = Seconds(1);
+constexpr int64_t kPausePerSearch = 4;
+// A change is cancelled if some member has not paused after this time.
+constexpr Duration kAllPauseWithin = Seconds(5);
+constexpr Duration kAwaitAgreementMax = Seconds(1);
+
+uint32_t ChecksumOfFile(const NodeConfig& config) {
+  return Crc32c(ToString(config.single_objects));
+}
+
+}  // namespace
+
+DeclarationAgreement::DeclarationAgreement(System* system, const NodeConfig* config,
+                                           std::shared_ptr<spdlog::logger> log)
+    : system_(system),
+      config_(config),
+      log_(std::move(log)),
+      gates_(config->shards, ObjectGate(&use_)) {
+  if (config->single_objects.empty()) return;
+  use_.announced = DeclarationUse::kRequested;
+  use_.reads_record = true;
+}
+
+// ClaimDataDirectory has synced the directory, so a marker that exists is durable.
+absl::Status DeclarationAgreement::Prepare() {
+  const absl::Status found =
+      system_->files().Stat(config_->data_dir + "/" + kDeclaresFile).status();
+  has_marker_ = found.ok();
+  if (has_marker_) use_.Learn(DeclarationUse::kBegun);
+  return absl::IsNotFound(found) ? absl::OkStatus() : found;
+}
+
+void DeclarationAgreement::Start(Context context) {
+  context_ = std::move(context);
+  pace_.started = Now();
+  Poll();
+}
+
+void DeclarationAgreement::Poll() {
+  if (context_.backend == nullptr || pace_.is_busy || !LacksRecord()) return;
+  context_.executor->Cancel(pace_.timer);
+  Report();
+  Read();
+}
+
+bool DeclarationAgreement::IsWorthWaitingFor() const {
+  const bool is_open =
+      LacksRecord() || (config_->single_objects != record_.agreed && refusal_.empty());
+  return is_open && Now() - pace_.started < kAwaitAgreementMax;
+}
+
+void DeclarationAgreement::Read() {
+  if (!context_.backend->QuorumReachable(kDeclarationsObject)) return ReadLater();
+  pace_.is_busy = true;
+  context_.backend->Submit(InternalRequest(kDeclarationsObject, {"GET", "record"}),
+                           [this, joins = use_.joins.load()](Result result) {
+                             if (result.outcome != Outcome::kOk) return ReadLater();
+                             const std::string& bytes = result.replies.at(0).text;
+                             if (bytes.empty()) return OnRecord({}, joins);
+                             const std::optional<DeclarationRecord> record =
+                                 DecodeDeclarationRecord(bytes);
+                             CHECK(record.has_value());
+                             OnRecord(*record, joins);
+                           });
+}
+
+void DeclarationAgreement::ReadLater() {
+  Report();
+  const bool waits = LacksRecord() || record_.next.has_value() ||
+                     (config_->single_objects != record_.agreed && refusal_.empty());
+  pace_.is_busy = false;
+  pace_.delay = kReadsWhileWaiting.After(pace_.delay);
+  pace_.timer =
+      context_.executor->After(waits ? pace_.delay : kReadRecordEvery, [this] { Read(); });
+}
+
+void DeclarationAgreement::OnRecord(const DeclarationRecord& record, uint64_t joins) {
+  if (record == record_ && read_at_joins_ == joins) return TakeNextStep();
+  DECISION(kWholeNode, "reads the declarations {} in revision {} (a change is in progress: {})",
+           ToString(record.agreed), record.revision, record.next.has_value());
+  pace_.delay = {};
+  if (record.agreed != record_.agreed) refusal_.clear();
+  record_ = record;
+  const auto open = std::make_shared<size_t>(gates_.size());
+  for (uint32_t shard = 0; shard < gates_.size(); ++shard) {
+    const auto follow = [its = &gates_[shard], record, joins](Router&) {
+      its->Follow(record, joins);
+      return model::Reply::Ok();
+    };
+    context_.backend->TakeStep(shard, follow, [this, open, joins](model::Reply) {
+      if (--*open > 0) return;
+      read_at_joins_ = joins;
+      TakeNextStep();
+    });
+  }
+}
+
+void DeclarationAgreement::TakeNextStep() {
+  if (!record_.agreed.empty() || record_.next.has_value()) use_.Learn(DeclarationUse::kBegun);
+  if (use_.announced == DeclarationUse::kBegun && !has_marker_)
+    has_marker_ = ReplaceFile(system_->files(), config_->data_dir + "/" + kDeclaresFile, "").ok();
+  Report();
+  if (record_.next.has_value()) return IsMember() ? ContinueChange() : ReadLater();
+  pace_.change_seen.reset();
+  if (config_->single_objects == record_.agreed) {
+    DeclarationRecord withdrawn = record_;
+    return withdrawn.requests.erase(config_->self) > 0 ? Write(std::move(withdrawn)) : ReadLater();
+  }
+  if (Now() < pace_.next_search) return RequestChange();
+  // This first search keeps a mistaken file from pausing keys that are in use.
+  CheckNoKeyMoves(*context_.backend, record_.agreed, config_->single_objects,
+                  [this, began = Now()](absl::Status verdict) {
+                    NoteSearch(verdict, began);
+                    absl::IsUnavailable(verdict) ? ReadLater() : RequestChange();
+                  });
+}
+
+void DeclarationAgreement::NoteSearch(const absl::Status& verdict, Instant began) {
+  if (absl::IsUnavailable(verdict)) return;
+  pace_.next_search = Now() + std::max(kSearchKeysEvery, (Now() - began) * kPausePerSearch);
+  if (!verdict.ok() && refusal_.empty()) {
+    log_->error(
+        "{}: single_objects {} is refused: {}. This node serves by the cluster's single_objects "
+        "{}. "
+        "Correct the file, or delete all such keys",
+        config_->file, ToString(config_->single_objects), std::string(verdict.message()),
+        ToString(record_.agreed));
+  }
+  refusal_ = std::string(verdict.message());
+}
+
+std::set<NodeId> DeclarationAgreement::Awaited() const {
+  std::set<NodeId> awaited = context_.unready();
+  const uint32_t checksum = ChecksumOfFile(*config_);
+  for (const NodeId node : context_.book->Members()) {
+    const auto request = record_.requests.find(node);
+    if (request == record_.requests.end() || request->second != checksum) awaited.insert(node);
+  }
+  return awaited;
+}
+
+void DeclarationAgreement::RequestChange() {
+  if (!refusal_.empty() || !IsMember()) return ReadLater();
+  DeclarationRecord record = record_;
+  record.requests[config_->self] = ChecksumOfFile(*config_);
+  if (Awaited().empty()) record.next = config_->single_objects;
+  record == record_ ? ReadLater() : Write(std::move(record));
+}
+
+void DeclarationAgreement::ContinueChange() {
+  if (*record_.next != config_->single_objects)
+    return EndChange(absl::AbortedError("this node's file differs"));
+  if (!pace_.change_seen.has_value()) pace_.change_seen = Now();
+  if (!record_.paused.contains(config_->self) && has_marker_ && context_.unready().empty()) {
+    DeclarationRecord record = record_;
+    record.paused.insert(config_->self);
+    return Write(std::move(record));
+  }
+  const auto wait = [this] {
+    if (Now() - *pace_.change_seen < kAllPauseWithin) return ReadLater();
+    EndChange(absl::UnavailableError("not all members have answered"));
+  };
+  if (!std::ranges::includes(record_.paused, context_.book->Members())) return wait();
+  ConfirmMembersAmong(
+      *context_.backend, *context_.placement, record_.paused, [this, wait](bool confirmed) {
+        if (!confirmed) return wait();
+        CheckNoKeyMoves(*context_.backend, record_.agreed, *record_.next,
+                        [this, wait, began = Now()](absl::Status verdict) {
+                          NoteSearch(verdict, began);
+                          absl::IsUnavailable(verdict) ? wait() : EndChange(verdict);
+                        });
+      });
+}
+
+void DeclarationAgreement::EndChange(const absl::Status& verdict) {
+  DECISION(kWholeNode, "ends the change to the declarations {}: {}", ToString(*record_.next),
+           verdict);
+  DeclarationRecord record;
+  record.agreed = verdict.ok() ? *record_.next : record_.agreed;
+  Write(std::move(record));
+}
+
+// The outcome does not matter, because the next step depends only on the record as it is read.
+void DeclarationAgreement::Write(DeclarationRecord record) {
+  record.revision = record_.revision + 1;
+  std::vector<std::string> set = {"SET", "record", Encode(record),
+                                  record_.revision == 0 ? "NX" : "IFEQ"};
+  if (record_.revision != 0) set.push_back(Encode(record_));
+  context_.backend->Submit(
+      InternalRequest(kDeclarationsObject, std::move(set)),
+      [this](Result result) { result.outcome == Outcome::kOk ? Read() : ReadLater(); });
+}
+
+void DeclarationAgreement::Report() {
+  const DeclaredObjects& requested = config_->single_objects;
+  net::DeclarationStatus status{record_.agreed, record_.agreed};
+  // Keys that this node wants to declare are sent to their future objects, which refuse them for
+  // now. Otherwise the first client could prevent the declaration by creating such a key.
+  if (refusal_.empty() && std::ranges::includes(requested.names(), record_.agreed.names()))
+    status.routing = requested;
+  if (LacksRecord()) {
+    status.state = "reading";
+  } else if (record_.next.has_value()) {
+    status.state = "changing";
+  } else if (!refusal_.empty()) {
+    status.state = "refused";
+  } else if (requested != record_.agreed) {
+    const std::set<NodeId> awaited = Awaited();
+    status.state = "waiting";
+    status.awaited.assign(awaited.begin(), awaited.end());
+  }
+  if (status == reported_) return;
+  log_->info("single_objects: {}{}; the cluster has {}", status.state,
+             status.awaited.empty() ? "" : " for nodes " + net::NodesText(status.awaited),
+             read_at_joins_.has_value() ? ToString(status.agreed) : "not answered yet");
+  reported_ = status;
+  context_.server->SetDeclarations(status);
+}
+
+}  // namespace paxosstore

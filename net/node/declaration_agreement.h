@@ -1,0 +1,106 @@
+// Agrees with the other nodes on the cluster's declared objects. A node always serves by the
+// cluster's record (core/cluster/declaration_record.h). Its file only requests a change, in steps
+// that are each one compare-and-set of that record:
+//
+// 1. A member whose file differs from the record, and that finds no key that would move, enters its
+//    request.
+// 2. When all members have entered the same request, one of them begins the change.
+// 3. Each member closes its gates (core/cluster/object_gate.h) for the objects that the change
+//    creates or abandons, and then enters that it has paused.
+// 4. When all members have paused, one of them searches for keys again. No write to those objects
+//    can be acknowledged any more, so this search is conclusive. The member commits the change if
+//    it finds no key, and otherwise cancels it.
+//
+// A node that starts, or becomes a member, reads the record before it serves. So no member serves
+// by older declarations than the agreed ones. Any member may cancel a change, so a node that dies
+// during one blocks nothing. Safety does not depend on any timeout.
+#ifndef PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
+#define PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/cluster/object_gate.h"
+#include "net/node/address_book.h"
+#include "net/node/config.h"
+#include "net/server/server.h"
+#include "net/transport/declaration_use.h"
+
+namespace paxosstore {
+
+// All methods after Prepare run on the node's first event loop.
+class DeclarationAgreement {
+ public:
+  struct Context {
+    Executor* executor = nullptr;
+    net::Backend* backend = nullptr;
+    net::Server* server = nullptr;
+    const Placement* placement = nullptr;
+    const AddressBook* book = nullptr;
+    // Returns the nodes that prevent a change: members that are down, and older versions.
+    std::function<std::set<NodeId>()> unready;
+  };
+
+  // All pointers, also those of the context, must stay valid while the node runs.
+  DeclarationAgreement(System* system, const NodeConfig* config,
+                       std::shared_ptr<spdlog::logger> log);
+
+  ObjectGate* gate(ShardId shard) { return &gates_[shard.value()]; }
+  DeclarationUse* use() { return &use_; }
+  // Inspects the data directory. Call this before any connection is made.
+  [[nodiscard]] absl::Status Prepare();
+  void Start(Context context);
+  // Reads the record now if a replica is waiting for that. Call this often.
+  void Poll();
+  // Returns true, for a bounded time after Start, while clients would get errors that end soon.
+  bool IsWorthWaitingFor() const;
+
+ private:
+  void Read();
+  void ReadLater();
+  void OnRecord(const DeclarationRecord& record, uint64_t joins);
+  void TakeNextStep();
+  void RequestChange();
+  void ContinueChange();
+  // Commits the change in progress if `verdict` is OK, and otherwise cancels it.
+  void EndChange(const absl::Status& verdict);
+  void NoteSearch(const absl::Status& verdict, Instant began);
+  void Write(DeclarationRecord record);
+  // Returns the nodes without which the change that this node requests cannot begin.
+  std::set<NodeId> Awaited() const;
+  // Tells the server and the log what has changed.
+  void Report();
+  bool IsMember() const { return context_.book->Members().contains(config_->self); }
+  bool LacksRecord() const { return use_.reads_record && read_at_joins_ != use_.joins.load(); }
+  Instant Now() const { return system_->clock().Now(); }
+
+  System* const system_;
+  const NodeConfig* const config_;
+  const std::shared_ptr<spdlog::logger> log_;
+  Context context_;
+  DeclarationUse use_;
+  std::vector<ObjectGate> gates_;  // indexed by shard
+  bool has_marker_ = false;        // whether kDeclaresFile is durable
+
+  DeclarationRecord record_;
+  // DeclarationUse::joins before `record_` was read, or nullopt before the first read.
+  std::optional<uint64_t> read_at_joins_;
+  // Why this node's request is refused, according to the last search for keys; empty if it is not.
+  std::string refusal_;
+  net::DeclarationStatus reported_;
+  struct {
+    bool is_busy = false;  // whether a step is in progress; otherwise `timer` may be set
+    TimerId timer;
+    Duration delay;
+    Instant started, next_search;
+    std::optional<Instant> change_seen;
+  } pace_;
+};
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
