@@ -24,7 +24,8 @@ const char* ObjectGate::FindRefusal(const Request& request) const {
   if (!record_.has_value()) return kDeclarationsUnread;
   const bool is_used = record_->agreed.Uses(object);
   const bool will_be_used = record_->next.has_value() ? record_->next->Uses(object) : is_used;
-  // A change lists the keys of the objects that it has paused.
+  // An object that is about to lose its keys to a new declaration still answers internal
+  // whole-object commands, because the search for conflicting keys has to list its keys.
   if (model::IsAboutWholeObject(request.commands[0]))
     return is_used || !will_be_used ? nullptr : kDeclarationsNotAgreed;
   return is_used && (will_be_used || PLANTED_BUG(kMovingKeysServed)) ? nullptr
@@ -48,8 +49,8 @@ void ObjectGate::Follow(const DeclarationRecord& record, uint64_t joins) {
   if (joins >= joined_at_) record_ = record;
 }
 
-// A change does not wait for nodes that are not members, so what this node has read as one of them
-// may be outdated.
+// The declarations can change without the consent of a node that is not a member. So a node that
+// joins discards the declarations that it knows, and reads them again.
 void ObjectGate::SetMember(bool is_member) {
   if (std::exchange(is_member_, is_member) || !is_member) return;
   record_.reset();

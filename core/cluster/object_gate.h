@@ -37,10 +37,12 @@ class ObjectGate {
     if (node_->NeedsRecord() && result.outcome == Outcome::kOk) Correct(request, result);
   }
 
-  // Adopts `record`, unless this node has joined the shard since its count of joins had the
-  // value `joins`, which must be from before the record was read.
+  // Makes the gate enforce the declarations in `record`. `joins` is how often the node had joined a
+  // shard before it read the record. A record that was read before the node joined this shard may
+  // be outdated, and is ignored.
   void Follow(const DeclarationRecord& record, uint64_t joins);
-  // Call this with the initial members of the shard, and before it serves under any new ones.
+  // Records whether this node is a member of the shard. Call this at the start, and before the
+  // shard serves under a new membership.
   void SetMember(bool is_member);
 
  private:

@@ -20,7 +20,7 @@
 
 namespace paxosstore::model {
 
-// The first data format in which all nodes can open an envelope that another node has asked for.
+// The first data format that guarantees that every node understands replies with attached messages.
 inline constexpr uint32_t kDataFormatOfAttachedMessages = 14;
 
 struct ChannelMessage {

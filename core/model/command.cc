@@ -183,8 +183,4 @@ bool TellsAll(std::string_view content) {
   return !entry.has_value() || entry->type == KeyType::kString;
 }
 
-bool RemoveExpired(ObjectState& state, ElementOverlay& elements) {
-  return Keyspace(state, elements).RemoveExpired();
-}
-
 }  // namespace paxosstore::model

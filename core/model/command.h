@@ -27,8 +27,9 @@ struct Command {
   std::vector<std::string> args;      // the arguments, without the command's name
   // The seed of a script's random numbers. The node that runs the script draws it (seed.h).
   uint64_t seed = 0;
-  // If this is not 0, the reply comes in an envelope with this number, and a script may publish
-  // messages (attached_messages.h). A client's retries of one request get different numbers.
+  // A random id of one attempt of a client's request, or 0. If it is set, a script may publish
+  // messages, which are returned with the reply and this id (attached_messages.h). A retry has
+  // another id, so its node can tell that it must not publish them again.
   uint64_t submission = 0;
 
   // Returns the keys of the command, in the given order and with repetitions; at least one. All
@@ -115,8 +116,9 @@ Command CountKeysOf(std::string object);
 // Returns whether `command` is an internal command that lists, counts, dumps or removes all keys.
 bool IsAboutWholeObject(const Command& command);
 
-// Every request needs a key. A script without keys gets this one if it is to run on a database that
-// is one object. The script does not see it in KEYS.
+// A dummy key for an EVAL without keys in a database that is declared as one object. Requests are
+// routed by key, so the server adds this one to reach that object. It is hidden from the script's
+// KEYS.
 inline constexpr std::string_view kPlaceholderKey = "\xff(a script without keys)";
 
 // Returns the encoded KeyEntry of `key`, or an empty string if the key is missing or has expired.
@@ -126,9 +128,6 @@ std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_
 // Returns whether `content`, an encoded key entry from ContentOf, describes the key completely.
 // This is false for a collection, because its elements are stored separately.
 bool TellsAll(std::string_view content);
-
-// Removes a batch of expired keys, which may not be all of them. Returns false if there were none.
-bool RemoveExpired(ObjectState& state, ElementOverlay& elements);
 
 }  // namespace paxosstore::model
 

@@ -61,7 +61,8 @@ class Keyspace {
   // unknown. It is later than all earlier results for this object. The call counts as a change, so
   // that this also holds if the next script runs at another replica.
   std::optional<int64_t> NextScriptTimeUs();
-  // Returns `reply` together with what the commands so far have changed and counted.
+  // Returns the result of the evaluation: `reply`, whether the object was changed, the number of
+  // bytes by which it grew, and the counts of key hits, misses and expiries.
   Evaluation Finish(Reply&& reply) const { return {std::move(reply), changed_, grown(), counts_}; }
 
   // Returns the key's entry for reading, or null if there is no such key. The result is valid until

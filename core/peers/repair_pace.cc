@@ -56,8 +56,9 @@ std::optional<size_t> RepairPace::FirstSlowBucket() const {
 
 void RepairPace::Judge(Instant now) {
   if (now - window_.begun < kJudgeEvery) return;
-  // A window ends early only if its remaining requests could not change the result. Otherwise a few
-  // slow requests at the start of each window would drive the slowdown to its limit by chance.
+  // A measurement window ends early only after kCalmFrom requests, or when a hundredth of that
+  // number were slow. Judging fewer would let rare stalls drive the slowdown to its limit by
+  // chance.
   const bool is_decided = std::max(window_.requests, window_.slow * 100) >= kCalmFrom;
   if (!is_decided && now - window_.begun < kJudgeAtLatest) return;
   const bool suffer = window_.slow > 1 && window_.slow * 100 > window_.requests;

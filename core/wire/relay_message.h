@@ -58,7 +58,8 @@ struct SubscriberCount {
 // Updates the receiver's copy of the sender's subscriber counts (net/server/count_sync.h).
 struct CountUpdate {
   uint64_t id = 0;  // The receiver acknowledges the update with this id, which is never 0.
-  // If true, the update begins a new copy. Otherwise it continues the previous update.
+  // If true, the receiver starts a new copy of the sender's subscriber counts with this update.
+  // Otherwise it applies the update after the previous one.
   bool first = false;
   // If true, the copy now has all counts as they were when the update was sent.
   bool complete = false;

@@ -85,7 +85,8 @@ boost::asio::io_context& IdleContext() {
   return *context;
 }
 
-// The layer below an ssl::stream. It behaves like a non-blocking socket that is always writable.
+// The transport that Asio's ssl::stream uses instead of a socket. It reads encrypted bytes from one
+// memory buffer and appends them to another, so the TLS session itself does no I/O.
 struct MemoryLayer {
   using lowest_layer_type = MemoryLayer;
   using executor_type = boost::asio::io_context::executor_type;
@@ -153,7 +154,8 @@ class AsioTlsSession final : public TlsSession {
     return error ? absl::UnavailableError(FailureText(error)) : absl::OkStatus();
   }
 
-  // Asio also tries to read the other end's announcement, which ends with would_block.
+  // After it has sent close_notify, Asio also tries to read the peer's, which fails with
+  // would_block.
   void EndOutput(std::string& output) override {
     stream_.next_layer() = {{}, &output};
     error_code ignored;

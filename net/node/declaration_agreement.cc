@@ -21,7 +21,8 @@ namespace {
 // The delays between reads of the record, while this node waits for others and while it does not.
 constexpr ExponentialBackoff kReadsWhileWaiting{Milliseconds(4), Milliseconds(100)};
 constexpr Duration kReadRecordEvery = Seconds(1);
-// A search for keys ends at the first one. If it takes long all the same, the pause grows with it.
+// The search for a key that prevents a declaration is repeated after a pause. The pause grows with
+// the duration of the search, so that a slow search cannot keep the node busy.
 constexpr Duration kSearchKeysEvery = Seconds(1);
 constexpr int64_t kPausePerSearch = 4;
 // A change is cancelled if some member has not paused after this time.
@@ -204,7 +205,8 @@ void DeclarationAgreement::EndChange(const absl::Status& verdict) {
   Write(std::move(record));
 }
 
-// The outcome does not matter, because the next step depends only on the record as it is read.
+// Replaces the cluster's record of declarations by compare-and-set. A failure needs no handling,
+// because the record is read again before the next step.
 void DeclarationAgreement::Write(DeclarationRecord record) {
   record.revision = record_.revision + 1;
   std::vector<std::string> set = {"SET", "record", Encode(record),

@@ -56,7 +56,9 @@ class DeclarationAgreement {
   void Start(Context context);
   // Reads the record now if a replica is waiting for that. Call this often.
   void Poll();
-  // Returns true, for a bounded time after Start, while clients would get errors that end soon.
+  // Returns whether a starting node should delay serving clients, because it has not read the
+  // cluster's declarations yet, or its own are still to be adopted. Always false from one second
+  // after Start.
   bool IsWorthWaitingFor() const;
 
  private:
@@ -70,9 +72,11 @@ class DeclarationAgreement {
   void EndChange(const absl::Status& verdict);
   void NoteSearch(const absl::Status& verdict, Instant began);
   void Write(DeclarationRecord record);
-  // Returns the nodes without which the change that this node requests cannot begin.
+  // Returns the nodes that keep the cluster from adopting this node's setting single_objects: those
+  // that are down, run an older version, or have not requested the same setting.
   std::set<NodeId> Awaited() const;
-  // Tells the server and the log what has changed.
+  // Passes the cluster's declarations and the state of the agreement to the server, and logs them,
+  // if they have changed since the last call.
   void Report();
   bool IsMember() const { return context_.book->Members().contains(config_->self); }
   bool LacksRecord() const { return use_.reads_record && read_at_joins_ != use_.joins.load(); }
@@ -87,7 +91,8 @@ class DeclarationAgreement {
   bool has_marker_ = false;        // whether kDeclaresFile is durable
 
   DeclarationRecord record_;
-  // DeclarationUse::joins before `record_` was read, or nullopt before the first read.
+  // How often this node had joined a shard when it began to read `record_`, or nullopt before the
+  // first read. After another join, the record has to be read again.
   std::optional<uint64_t> read_at_joins_;
   // Why this node's request is refused, according to the last search for keys; empty if it is not.
   std::string refusal_;

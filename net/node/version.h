@@ -9,7 +9,7 @@ namespace paxosstore {
 inline constexpr char kVersion[] = PAXOSSTORE_VERSION;
 extern const char kCommit[];
 
-// Returns, for example, "1.0.0 (commit 5821e22, data format 13)".
+// Returns, for example, "1.0.0 (commit 5821e22, data format 14)".
 std::string FullVersion();
 
 }  // namespace paxosstore

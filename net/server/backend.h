@@ -26,7 +26,8 @@ namespace paxosstore::net {
 struct BackendSnapshot {
   uint64_t live_keys = 0;
   uint64_t expiring_keys = 0;
-  // The parts of these two numbers that are in databases other than 0, by database.
+  // The numbers of keys and of expiring keys in each database other than 0. The totals above
+  // include them.
   std::map<uint32_t, model::StoredKeys> databases;
   // The smallest number of connected peers that any shard has.
   uint32_t peers_up_min = 0;

@@ -127,7 +127,8 @@ struct alignas(kCacheLine) ServerCore {
   Instant started;
   // When the server began its clean shutdown (Server::Drain); nullopt until then.
   std::optional<Instant> draining_since;
-  // Whether open connections are still served during the first part of that shutdown.
+  // Whether a stopping node still serves its open connections for a short time
+  // (connection_drain.h).
   bool serves_while_draining = false;
   ServerCounters counters;
   CommandStats command_stats;

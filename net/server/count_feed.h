@@ -47,8 +47,8 @@ class CountFeed {
 
   // Adds `delta`, which is 1 or -1, to a count. Call Await after a series of changes.
   void Change(SubscriptionKind kind, const std::string& name, int delta);
-  // Makes Advance return `done` when every peer has acknowledged all changes so far or is late.
-  // `done` may be null.
+  // Registers the callback `done`, which may be null. Advance returns it once each peer has
+  // acknowledged all earlier changes of the counts, or has timed out.
   void Await(Instant now, Work done);
   // Finds the late peers, drops the counts of zero that no peer needs, and returns the callbacks
   // whose wait has ended.
@@ -77,8 +77,9 @@ class CountFeed {
     uint64_t id;
     uint64_t bytes;
     Instant sent_at;
-    // The version that a complete update brings the peer to. An incomplete update has none, because
-    // a count that has changed twice is sent only at the place of its second change.
+    // The version up to which the peer knows all subscriber counts once it has this update; nullopt
+    // if more updates must follow. A partial update guarantees no version, because a count that has
+    // changed again is sent only with its newer version, in a later update.
     std::optional<uint64_t> version = {};
   };
   struct Peer {

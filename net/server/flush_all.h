@@ -11,7 +11,7 @@ namespace paxosstore::net {
 // was cleared, and kUnknown that some keys may not have been cleared. `backend` must stay alive
 // until `done` runs.
 void ClearAllObjects(Backend& backend, ResultFn done);
-// Deletes the keys of one database in the same way.
+// Deletes the keys of one database, as ClearAllObjects does for all databases.
 void ClearDatabase(Backend& backend, uint32_t database, ResultFn done);
 
 }  // namespace paxosstore::net

@@ -69,8 +69,8 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
         const uint64_t pick = self->core->random->Below(Draw::kClient, page.keys.size());
         return std::move(self->answer)(Reply::Bulk(std::move(page.keys[pick].name)));
       }
-      // Give up only when the walk reaches the end for the second time, because the first
-      // pass may have begun after the last key.
+      // RANDOMKEY reports an empty database only after its scan has reached the end twice, because
+      // the scan resumes at a saved position, which may be after the last key.
       if (self->ends == 2) return std::move(self->answer)(Reply::Null());
       self->Continue();
     });

@@ -20,7 +20,8 @@ bool IsOfOtherAttempt(const Result& result, uint64_t submission);
 // Takes `reply` out of its envelope, if it has one, and publishes the messages unless `is_repeat`.
 // Call this also if the client has gone, because its script has taken effect.
 void PublishAttached(ServerCore& core, ServerClient& client, bool is_repeat, model::Reply& reply);
-// Does the same for the result of a request that consists of one script.
+// Removes the attached messages from the result of a single script, and publishes them unless the
+// result was remembered from another attempt than `submission`.
 void PublishAttached(ServerCore& core, ServerClient& client, uint64_t submission, Result& result);
 
 }  // namespace paxosstore::net

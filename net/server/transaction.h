@@ -37,7 +37,8 @@ struct Transaction {
   std::vector<SeenKey> watched;
   // All keys that WATCH has named, including those whose read is still in flight.
   std::set<std::string> asked_to_watch;
-  // The objects that these keys had then, in the database that was selected then.
+  // The objects to which the watched keys belonged at the time of WATCH, in the database that was
+  // selected at that time.
   std::set<std::string> watched_objects;
   size_t watched_bytes = 0;
   // Whether a WATCH has failed, so that a change of its keys may go undetected.
@@ -45,8 +46,8 @@ struct Transaction {
 
   // Queues a command for EXEC. Returns QUEUED or an error. `core` is that of the calling loop.
   model::Reply Queue(ServerCore& core, std::vector<std::string> argv);
-  // Returns the one object that all queued commands and
-  // watched keys belong to, or nullopt if they span several objects.
+  // Returns the name of the object that holds all keys of the queued commands and all watched keys,
+  // or nullopt if these keys belong to several objects.
   std::optional<std::string> CommonObject(const NodeFacts& node) const;
 };
 

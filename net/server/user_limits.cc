@@ -87,7 +87,8 @@ OptionalReply LimitDataCommand(const User& user, std::vector<std::string>& argv)
   if (user.role == UserRole::kRead && (spec->flags & model::kFlagReadOnly) == 0)
     return NeedsRoleError(spec->name, UserRole::kWrite);
   if (user.key_prefixes.empty()) return std::nullopt;
-  // The arguments may be large, so the command borrows them.
+  // The arguments may be large, so they are moved into the command for the check, and then moved
+  // back.
   const std::span<std::string> args = std::span(argv).subspan(1);
   model::Command command{spec, std::vector<std::string>(args.size())};
   std::ranges::swap_ranges(command.args, args);

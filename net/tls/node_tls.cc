@@ -99,7 +99,8 @@ std::unique_ptr<TlsStream> NodeTls::AcceptClient(std::unique_ptr<Stream> stream,
       });
 }
 
-// A peer without TLS gets as far as PeerFault, so that it is refused in words that it can log.
+// A plaintext peer is accepted here and refused later by PeerFault, so that it receives a reason
+// that it can log.
 std::unique_ptr<TlsStream> NodeTls::AcceptPeer(std::unique_ptr<Stream> stream, Executor* loop) {
   TlsStream::ServerRole role{[this] { return context()->NewServer(/*mutual=*/true); }};
   return std::make_unique<TlsStream>(

@@ -21,7 +21,8 @@ struct DeclarationUse final : ObjectGate::NodeState {
   // a change of the cluster's declarations has begun at some time.
   static constexpr uint32_t kNone = 0, kRequested = 1, kBegun = 2;
 
-  // Takes note of what another node, the record or this node's data directory says.
+  // Records that the cluster's use of declarations has reached `level`, one of the three values
+  // above, according to a peer, the replicated record or this node's data directory.
   void Learn(uint32_t level) {
     if (level >= kRequested) reads_record = true;
     if (level < kBegun) return;

@@ -70,7 +70,8 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"spublish", 3, 3, PublishInScript}, {"time", 1, 1, TimeInScript},
 };
 
-// Returns whether Redis lets scripts use this command. REQUIRES: the data model does not have it.
+// Returns whether `name` is a command, such as DBSIZE, that scripts may call in Redis but not in
+// this store. REQUIRES: `name` was not found among the data commands.
 bool IsOnlyInRedis(std::string_view name) {
   constexpr std::string_view kNames[] = {"bgsave",
                                          "cluster",

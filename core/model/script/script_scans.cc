@@ -49,7 +49,8 @@ uint64_t KeepPage(std::vector<std::string>& names, uint64_t cursor, uint64_t cou
   return next;
 }
 
-// Returns the keys that `options` select, or nullopt if they do not select the object.
+// Returns the keys that match `options`, or nullopt if the pattern could also match keys outside
+// the script's object.
 std::optional<std::vector<std::string>> MatchingKeys(ScriptRun& run, const CursorOptions& options) {
   constexpr size_t kKeysAtOnce = 256;
   const std::string prefix = LiteralPrefixOf(options.pattern.value_or("*"));

@@ -39,7 +39,7 @@ struct OpState {
   // The time of the request's current proposal, if it has one. Only ShardMetrics depends on this
   // field and the next.
   std::optional<Instant> proposed_at;
-  // What the latest evaluation of the request has counted.
+  // The key hits, misses and expiries of the request's latest evaluation.
   model::KeyCounts key_counts;
 };
 

@@ -126,7 +126,9 @@ void Requests::Submit(Request&& request, ResultFn&& done) {
   const bool has_tokens = core_->seam.store->data_format() >= kDataFormatOfTokens;
   if (request.id.IsNamedByClient() && has_tokens && !PLANTED_BUG(kLateFirstAttemptActs))
     request.id.first = false;
-  // A client may send its retry to an older node, which would pass a remembered envelope on to it.
+  // During an upgrade, no messages are attached to a reply that is remembered for retries. The
+  // retry might reach an older node, which would send the attachment to the client as part of the
+  // reply.
   if (request.id.IsNamedByClient() &&
       core_->seam.store->data_format() < model::kDataFormatOfAttachedMessages) {
     for (model::Command& command : request.commands) command.submission = 0;

@@ -53,7 +53,8 @@ class RemoteShares {
     if (order != nullptr && !counts_.empty()) others_ = order->Others(object);
   }
 
-  // Subtracts from the levels one element for each remote waiter that comes before `local`.
+  // Reserves one available element for each waiter at another node that is to be served before
+  // `local`.
   void AssignBefore(const WaiterNotice::Waiter& local) {
     for (; next_ < others_.size() && order_->Precedes(others_[next_], local.since); ++next_) {
       for (const uint64_t source : others_[next_].waiter.sources) {
@@ -276,8 +277,8 @@ void Waiting::Yield(const std::string& object, std::optional<WaitingOrder::Remot
       }));
 }
 
-// Publishes the object's waiters. This is not done during a read or a pop, so a node whose pops
-// hang does not renew the turns that it has lost.
+// Tells the other nodes which requests are blocked on `object` here. This is not done during a read
+// or a pop, so that the others do not keep leaving elements to a node whose pops hang.
 void Waiting::Announce(const std::string& object) {
   if (context_.order == nullptr) return;
   const Crowd& crowd = crowds_.at(object);

@@ -11,6 +11,7 @@
 
 #include "core/model/element_name.h"
 #include "core/model/key_table.h"
+#include "core/model/keyspace.h"
 #include "tests/core/elements/map_view.h"
 #include "tests/core/model/naive_collections.h"
 #include "tests/core/model/run_command.h"
@@ -302,8 +303,11 @@ RC_GTEST_PROP(CollectionTwinProperty, AnswersAsTheTwinWithAndWithoutAnEngine, ()
   ExpectDumpsRestore(whole);
   whole.head.stamp_ms += *rc::gen::element<int64_t>(0, 400, 1000);
   stored.head.stamp_ms = whole.head.stamp_ms;
-  const bool expired = RemoveExpired(whole.head, whole.elements);
-  RC_ASSERT(stored.Apply(RemoveExpired) == expired);
+  const auto remove_expired = [](ObjectState& state, ElementOverlay& elements) {
+    return Keyspace(state, elements).RemoveExpired();
+  };
+  const bool expired = remove_expired(whole.head, whole.elements);
+  RC_ASSERT(stored.Apply(remove_expired) == expired);
   stored.ExpectSameAs(whole);
 }
 
