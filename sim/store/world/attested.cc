@@ -70,6 +70,12 @@ void Attested::HearRest(const std::string& name, std::string_view bytes, uint64_
   }
 }
 
+storage::Sequence Attested::LastSalvageable() const {
+  storage::Sequence last = last_;
+  for (const auto& [file, record] : behind_damage_) last = std::max(last, record);
+  return last;
+}
+
 bool Attested::MayEndIn(const std::string& file) const {
   const auto damaged = behind_damage_.find(file);
   return file == last_file_ || (damaged != behind_damage_.end() && damaged->second > last_);

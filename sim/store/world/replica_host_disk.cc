@@ -152,8 +152,10 @@ void ReplicaHost::LoseFile(uint32_t which, bool old) {
     old = false;
   }
   disk_.LoseFile(lost, old);
-  // An old state of the log's last file can look like a log that ended there.
-  if (old && log_ended_there && WhatIsAttested().last() >= named) disk_.LoseFile(lost, false);
+  // An old state of the log's last file can look like a log that ended there. A node cannot
+  // detect that by itself, so such a file is removed instead.
+  if (old && log_ended_there && WhatIsAttested().LastSalvageable() >= named)
+    disk_.LoseFile(lost, false);
   if (log_ended_there) FollowNewLog();
   old_disk_ = old_disk_ || (!is_listed() && !has_log());
 }
