@@ -251,6 +251,9 @@ void Requests::TakeOver(Object& object, Batch started, std::vector<OpPtr> queued
   } else {
     queue.PutBack(object, std::move(started.ops));
   }
+  // The row may have learnt an entry since the queued writes arrived.
+  if (!object.HasBatch()) evaluator_.KeepQueueCurrent(object);
+  if (core_->failed) return;
   OnActivity(object);
   if (object.HasQueued()) queue.Reschedule(object);
 }
