@@ -192,6 +192,7 @@ Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {
       bytes += expired.emplace_back(key).size();
     } else {
       found.keys.emplace_back(key, entry.type);
+      found.value_bytes += entry.value.size();
     }
     return found.keys.size() < most && !is_enough();
   });

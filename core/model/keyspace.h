@@ -72,8 +72,9 @@ class Keyspace {
   // `from`.
   struct Found {
     std::vector<std::pair<std::string, KeyType>> keys;
-    std::optional<std::string>
-        rest;  // the key at which to resume if too many expired keys ended the scan early
+    // The key at which to resume if too many expired keys ended the scan early.
+    std::optional<std::string> rest;
+    size_t value_bytes = 0;  // the size of the strings that were read along with the keys
   };
   Found FindFrom(std::string_view from, size_t most);
   // Visits all keys in name order until `visit` returns false, including expired keys that are not

@@ -58,9 +58,10 @@ std::optional<std::vector<std::string>> MatchingKeys(ScriptRun& run, const Curso
   if (!MayUseKey(run, prefix + "a") || !MayUseKey(run, prefix + "b")) return std::nullopt;
   std::vector<std::string> names;
   std::string from = prefix;
-  // The batches start small, because the keys that are read beyond the prefix are not charged.
+  // The batches start small, so that few keys beyond the prefix are read.
   for (size_t batch = 1;; batch = std::min(2 * batch, kKeysAtOnce)) {
     const Keyspace::Found found = run.keys.FindFrom(from, batch);
+    run.scan_work += found.value_bytes / LuaState::kBytesEach;
     for (const auto& [key, type] : found.keys) {
       if (!key.starts_with(prefix) || !ChargeScan(run, key.size())) return names;
       const bool has_type = !options.type || EqualsIgnoreCase(*options.type, ToString(type));

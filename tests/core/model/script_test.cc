@@ -75,6 +75,8 @@ TEST(ScriptTest, WhatFunctionsDoCountsToo) {
            "end",
            "while true do pcall(error) end",
            "local s = (' '):rep(1e6) while true do struct.size(s) end",
+           "redis.call('set', '{k}s', (' '):rep(1e6)) for i = 1, 1000 do redis.call('keys', "
+           "'{k}*') end",
        }) {
     EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;
   }
