@@ -8,6 +8,7 @@
 #include <map>
 #include <vector>
 
+#include "absl/base/config.h"
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
 #include "core/base/fiber.h"
@@ -31,6 +32,16 @@ std::vector<FiberStackPtr> spare_stacks;
 
 // The exception that unwinds the fibers of a process that has ended.
 struct ProcessEnded {};
+
+// Gives up a fiber that cannot be unwound. What it owns is leaked on purpose, so a build with
+// LeakSanitizer keeps its stack, through which that memory stays reachable.
+void AbandonAndLeak(Fiber& fiber) {
+  fiber.Abandon();
+#ifdef ABSL_HAVE_ADDRESS_SANITIZER
+  static auto& kept_stacks = *new std::vector<FiberStackPtr>;
+  kept_stacks.push_back(fiber.TakeStack());
+#endif
+}
 
 void RequireFiber(const Process& process, Ending ending) {
   if (process.CanBlock()) return;
@@ -247,7 +258,7 @@ void Process::Resume(Task* task) {
   life_->current = outer;
   if (ended()) {
     thrown = nullptr;  // Nothing that a process does after its end is reported.
-    if (!task->fiber->done()) task->fiber->Abandon();
+    if (!task->fiber->done()) AbandonAndLeak(*task->fiber);
   }
   if (thrown != nullptr && ending_ == Ending::kAbandon) std::rethrow_exception(thrown);
   if (task->fiber->done()) {
