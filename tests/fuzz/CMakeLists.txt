@@ -1,7 +1,7 @@
 # All targets in one program; see README.md.
 add_executable(fuzz_test
     bitcask/hint_fuzz.cc bitcask/op_fuzz.cc bitcask/record_fuzz.cc bitcask/segment_fuzz.cc bitcask/segment_header_fuzz.cc
-    core/script_fuzz.cc core/value_fuzz.cc
+    core/declarations_fuzz.cc core/script_fuzz.cc core/value_fuzz.cc
     log/hint_fuzz.cc log/record_fuzz.cc
     lsm/block_fuzz.cc lsm/manifest_fuzz.cc lsm/record_fuzz.cc lsm/stored_block_fuzz.cc lsm/table_fuzz.cc
     main_delta/block_fuzz.cc main_delta/group_fuzz.cc main_delta/log_record_fuzz.cc main_delta/run_fuzz.cc

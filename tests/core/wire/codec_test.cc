@@ -55,7 +55,6 @@ TEST(CodecTest, EveryKindOfMessageSurvivesTheTripInOneFrame) {
   FrameWriter writer;
   writer.Speak(kProtocolVersion);
   std::vector<Message> sent = AllKinds();
-  sent.emplace_back(WaiterNotice{"q", NodeId(4), {{7, EntryId(9), {1, UINT64_MAX}}}, true});
   // With what releases before 0.3.0 leave out.
   sent.emplace_back(ListQuery{UINT64_MAX, "after", 7, true});
   sent.emplace_back(ListReply{3, {"x", "", "y"}, false, "z"});
@@ -426,6 +425,20 @@ TEST(KeptMessages, AHelloOfTheOldestProtocolIsUnderstood) {
   DecodedPacket decoded;
   ASSERT_TRUE(PacketReader().Decode(kept, &decoded).ok());
   EXPECT_EQ(decoded.hello, said);
+}
+
+TEST(KeptMessages, PubSubPacketsOfProtocol8AreUnderstood) {
+  const std::pair<const char*, RelayMessage> kept[] = {
+      {"8a04160901000000000000001002180320042a016232020307", RelaySegment{1, 2, 3, 4, "b", {3, 7}}},
+      {"92040b0905000000000000001006", RelayAck{5, 6}},
+      {"e208140909000000000000001801220708021201611802",
+       CountUpdate{9, false, true, {{SubscriptionKind::kShardChannel, "a", 2}}}},
+      {"e9080700000000000000", CountAck{7}}};
+  for (const auto& [hex, message] : kept) {
+    DecodedPacket decoded;
+    ASSERT_TRUE(PacketReader().Decode(absl::HexStringToBytes(hex), &decoded).ok()) << hex;
+    EXPECT_TRUE(decoded.relay == message) << hex;
+  }
 }
 
 TEST(KeptMessages, EveryVersionThatIsSpokenIsUnderstood) {

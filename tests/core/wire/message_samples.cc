@@ -282,6 +282,7 @@ std::vector<Message> AllKinds() {
       members.id;
   all.emplace_back(RowMessage{
       {{Bitmap::Kind::kVoted, UINT64_MAX, UINT64_MAX}, {Bitmap::Kind::kCurrent, 2, 0}}, {}});
+  all.emplace_back(WaiterNotice{"q", NodeId(4), {{7, EntryId(9), {1, UINT64_MAX}}}, true});
   return all;
 }
 
