@@ -22,6 +22,7 @@ void BindWholeNode(const Io& io, sim::NodeOptions* node) {
   io.Text("password", &server->password);
   io.Flag("forward", &server->forward);
   io.Flag("fan_out", &server->fan_out);
+  if (Io::kReads || server->single_objects) io.Flag("single_objects", &server->single_objects);
   if (Io::kReads || server->output_max > 0)
     io.Size("output_max", 1 << 20, 1 << 30, &server->output_max);
   for (const auto& [field, limit] : {std::pair("pipeline_max", &server->pipeline_max),

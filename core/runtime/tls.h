@@ -59,6 +59,8 @@ struct TlsFiles {
   // If true, the own certificate must be one that `authorities` accept from a client and from a
   // server. Otherwise only its dates are checked.
   bool mutual = false;
+  // If not empty, the own certificate must name this address or host name.
+  std::string host = {};
 };
 
 // An immutable certificate, key and set of trusted authorities. Any thread may use a context, and

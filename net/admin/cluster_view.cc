@@ -205,10 +205,8 @@ std::map<NodeId, NodeConfig::Node> Survey::AskIdle() const {
   return idle;
 }
 
-absl::StatusOr<NodeConfig> LoadCurrentConfig(System& system, const std::string& file,
-                                             std::map<NodeId, Holdings>* holdings,
-                                             std::optional<Survey>* told) {
-  ASSIGN_OR_RETURN(NodeConfig config, LoadConfig(system, file, std::nullopt));
+NodeConfig WithCurrentMembers(System& system, NodeConfig config,
+                              std::map<NodeId, Holdings>* holdings, std::optional<Survey>* told) {
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<ClusterView> view = ClusterView::At(system, node);
     if (!view.ok() || view->cluster() != config.cluster) continue;

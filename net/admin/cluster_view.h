@@ -108,12 +108,12 @@ struct Holdings {
   size_t replicas = SIZE_MAX;
 };
 
-// Loads the configuration `file` like LoadConfig. If any listed node answers, replaces the node
-// list with the cluster's current members and addresses, and fills the optional outputs: `holdings`
-// with each member's shard counts, and `told` with the members' answers.
-absl::StatusOr<NodeConfig> LoadCurrentConfig(System& system, const std::string& file,
-                                             std::map<NodeId, Holdings>* holdings = nullptr,
-                                             std::optional<Survey>* told = nullptr);
+// Returns `config`. If any of its nodes answers, first replaces the node list with the cluster's
+// current members and addresses, and fills the optional outputs: `holdings` with each member's
+// shard counts, and `told` with the members' answers.
+NodeConfig WithCurrentMembers(System& system, NodeConfig config,
+                              std::map<NodeId, Holdings>* holdings = nullptr,
+                              std::optional<Survey>* told = nullptr);
 
 // Returns the node's address for clients, such as "10.0.0.1:7001".
 std::string AddressOf(const NodeConfig::Node& node);

@@ -7,6 +7,14 @@
 #include "net/client/resp_client.h"
 
 namespace paxosstore::admin {
+namespace {
+
+// A node that is in protected mode or requires TLS closes the connection after such a reply.
+bool RefusesConnection(const model::Reply& reply) {
+  return reply.text.starts_with("DENIED") || reply.text.starts_with("ERR this node requires TLS");
+}
+
+}  // namespace
 
 std::optional<std::string> NodePassword(const System& system) {
   return system.Environment("REDISCLI_AUTH");
@@ -23,14 +31,13 @@ absl::StatusOr<std::string> AskNode(System& system, const std::string& host, uin
   const std::optional<std::string> password = NodePassword(system);
   if (password.has_value()) {
     const model::Reply login = client.Call({"AUTH", NodeUser(system), *password});
-    // A node that is in protected mode or requires TLS closes the connection after this reply.
-    if (login.text.starts_with("DENIED") || login.text.starts_with("ERR this node requires TLS"))
-      return absl::UnavailableError(login.text);
+    if (RefusesConnection(login)) return absl::UnauthenticatedError(login.text);
   }
   const model::Reply reply = client.Call(words);
   if (reply.kind == model::Reply::Kind::kInteger) return std::to_string(reply.integer);
+  if (RefusesConnection(reply)) return absl::UnauthenticatedError(reply.text);
   if (reply.text.starts_with("NOAUTH")) {
-    return absl::UnavailableError(
+    return absl::UnauthenticatedError(
         !password.has_value()
             ? "the node requires a password: set REDISCLI_AUTH"
             : "the password in REDISCLI_AUTH is wrong, or PAXOSCTL_USER does not name its user");

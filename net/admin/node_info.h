@@ -20,7 +20,8 @@ std::optional<std::string> NodePassword(const System& system);
 std::string NodeUser(const System& system);
 
 // Sends a command to a node and returns its reply: a string, or an integer in decimal. Unavailable,
-// with the reason, after an error or if there is no reply within two seconds.
+// with the reason, after an error or if there is no reply within two seconds. Unauthenticated if
+// the node demands TLS or another password.
 [[nodiscard]] absl::StatusOr<std::string> AskNode(System& system, const std::string& host,
                                                   uint16_t port,
                                                   const std::vector<std::string>& words);

@@ -21,6 +21,9 @@ namespace {
 namespace ssl = boost::asio::ssl;
 using boost::system::error_code;
 
+constexpr unsigned kHostFlags =
+    X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS | X509_CHECK_FLAG_NEVER_CHECK_SUBJECT;
+
 // Returns the end of a sentence that begins with "the certificate".
 std::string VerificationText(long result) {
   switch (result) {
@@ -34,7 +37,7 @@ std::string VerificationText(long result) {
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
-      return "is not signed by a trusted CA";
+      return "is not signed by a trusted CA, or its file lacks the intermediate certificates";
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH:
       return "does not name this host in its subjectAltName";
@@ -66,6 +69,11 @@ std::vector<std::string> UrisOf(const X509* certificate) {
   }
   GENERAL_NAMES_free(names);
   return uris;
+}
+
+bool NamesHost(X509* certificate, const std::string& host) {
+  if (IsNumericAddress(host)) return X509_check_ip_asc(certificate, host.c_str(), 0) == 1;
+  return X509_check_host(certificate, host.data(), host.size(), kHostFlags, nullptr) == 1;
 }
 
 WallTime ExpiryOf(const X509* certificate) {
@@ -120,8 +128,7 @@ class AsioTlsSession final : public TlsSession {
   }
 
   void ExpectHost(const std::string& host) {
-    SSL_set_hostflags(ssl_,
-                      X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS | X509_CHECK_FLAG_NEVER_CHECK_SUBJECT);
+    SSL_set_hostflags(ssl_, kHostFlags);
     const int accepted = SSL_set1_host(ssl_, host.c_str());  // This also recognizes addresses.
     CHECK_EQ(accepted, 1);
     if (!IsNumericAddress(host)) SSL_set_tlsext_host_name(ssl_, host.c_str());
@@ -227,10 +234,16 @@ class AsioTlsContext final : public TlsContext {
         boost::asio::buffer(files.certificate.text.data(), files.certificate.text.size()), error);
     if (error) return malformed(files.certificate, "a certificate");
     if (SSL_CTX_check_private_key(native_) != 1)
-      return TlsFileError(files.key, "the key does not belong to the certificate");
+      return TlsFileError(
+          files.key,
+          "the key does not belong to the certificate, which must come first in its file");
     const int result = Inspect(files.mutual);
-    if (result == X509_V_OK) return absl::OkStatus();
-    return TlsFileError(files.certificate, "the certificate " + VerificationText(result));
+    if (result != X509_V_OK)
+      return TlsFileError(files.certificate, "the certificate " + VerificationText(result));
+    if (files.host.empty() || NamesHost(SSL_CTX_get0_certificate(native_), files.host))
+      return absl::OkStatus();
+    return TlsFileError(files.certificate, "the certificate does not name the node's host " +
+                                               files.host + " in its subjectAltName");
   }
 
   std::unique_ptr<TlsSession> NewClient(const std::string& host) const override {

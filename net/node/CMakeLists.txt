@@ -3,7 +3,7 @@ add_subdirectory(settings)
 paxosstore_protobuf(net_node_config_proto config.proto)
 target_link_libraries(net_node_config_proto PUBLIC shard_proto)
 paxosstore_library(net_node_config PLANTED
-  SOURCES config.cc secret_file.cc user_settings.cc
+  SOURCES config.cc listen_check.cc secret_file.cc user_settings.cc
   LINK core_base core_files core_replica core_streams net_password_hash net_transport net_node_config_proto settings absl::strings)
 paxosstore_commit(net_node_commit STATIC kCommit)
 paxosstore_library(net_node_version PLANTED SOURCES version.cc LINK storage_log net_node_commit)

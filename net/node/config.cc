@@ -281,13 +281,14 @@ absl::StatusOr<NodeConfig> ParseConfig(System& system, const std::string& text,
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, read, /*has_secrets=*/true));
   if (config.resp_listen.empty()) config.resp_listen = config.Self().host;
   if (config.peer_listen.empty()) config.peer_listen = config.Self().host;
+  config.tls.host = config.Self().host;
   return config;
 }
 
 absl::StatusOr<NodeConfig> LoadConfig(System& system, const std::string& file,
                                       std::optional<uint32_t> self, bool any_size) {
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), file);
-  if (!text.ok()) return absl::NotFoundError(file + ": cannot be read");
+  if (!text.ok()) return absl::NotFoundError(file + ": cannot be read: " + ReasonOf(text.status()));
   return ParseConfig(system, *text, file, self, any_size);
 }
 

@@ -5,12 +5,14 @@
 #include <string>
 
 #include "core/base/status_macros.h"
+#include "core/runtime/backoff.h"
 #include "net/node/data_identity.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr Duration kRetryAfter = Seconds(60);
+// The first retries come soon, because the keys of a new declaration are refused until the upgrade.
+constexpr ExponentialBackoff kUpgradeRetries{Seconds(2), Seconds(60)};
 
 }  // namespace
 
@@ -43,7 +45,7 @@ void DirectoryFormat::Follow(const Announced& others, Instant time) {
   const uint32_t all_read = storage::FormatThatAllRead(config_->reads_upto, others);
   if (all_read <= now_ || time < not_before_) return;
   if (absl::Status raised = Raise(all_read); !raised.ok()) {
-    not_before_ = time + kRetryAfter;
+    not_before_ = time + kUpgradeRetries.At(failures_++);
     log_->warn("cannot upgrade the data directory from format {}: {}", now(),
                std::string(raised.message()));
     return;

@@ -57,6 +57,7 @@ class DirectoryFormat {
   std::atomic<uint32_t> now_ = 0;
   // The earliest time at which a failed upgrade of the format is retried.
   Instant not_before_;
+  size_t failures_ = 0;
 };
 
 }  // namespace paxosstore

@@ -26,10 +26,11 @@ std::string TlsLines(const NodeTls* tls) {
   const TlsStats stats = tls->stats();
   return absl::StrFormat(
       "tls_clients:%s\r\ntls_peers:%s\r\ntls_certificate_expiry:%d\r\ntls_ca_expiry:%d\r\n"
-      "tls_refused_clients:%u\r\ntls_refused_peers:%u\r\ntls_failed_reloads:%u\r\n",
+      "tls_refused_clients:%u\r\ntls_refused_peers:%u\r\ntls_failed_reloads:%u\r\n"
+      "tls_last_reload:%s\r\n",
       TlsModeName(tls->settings().clients), TlsModeName(tls->settings().peers),
       stats.certificate_expiry_s, stats.ca_expiry_s, stats.clients_refused, stats.peers_refused,
-      stats.reload_failures);
+      stats.reload_failures, stats.last_reload_ok ? "ok" : "failed");
 }
 
 std::string ServerSection(const Source& from) {

@@ -31,6 +31,8 @@ void AddHealthMetrics(MetricsPage& page, const ServerCore& core, const BackendSn
       .Sample(snapshot.cluster.knows_time);
   page.Gauge("duplicate_nodes", "Node ids that two processes use at once.")
       .Sample(core.node.twins.size());
+  page.Gauge("single_objects_agreed", "1 if this node's setting single_objects is in effect.")
+      .Sample(core.node.declarations.state == "agreed");
   page.Gauge("disk_full", "1 if the disk is full and commands that add data are refused.")
       .Sample(snapshot.shards.disk_full);
   page.Gauge("disk_reserved_bytes", "Free space below which the disk counts as full.")

@@ -57,6 +57,7 @@ absl::StatusOr<std::shared_ptr<NodeTls>> NodeTls::Load(System* system, const Tls
 absl::StatusOr<std::unique_ptr<TlsContext>> NodeTls::ReadContext() const {
   FileSystem& disk = system_->files();
   TlsFiles files{.mutual = settings_.peers != TlsMode::kOff};
+  if (settings_.clients != TlsMode::kOff) files.host = settings_.host;
   ASSIGN_OR_RETURN(files.certificate,
                    ReadTlsFile(disk, "certificate_file", settings_.certificate_file));
   ASSIGN_OR_RETURN(files.key, ReadTlsFile(disk, "key_file", settings_.key_file));
@@ -91,6 +92,7 @@ std::unique_ptr<TlsStream> NodeTls::AcceptClient(std::unique_ptr<Stream> stream,
                                                  TlsStream::OnRefused on_refused) {
   TlsStream::ServerRole role{[this] { return context()->NewServer(/*mutual=*/false); }};
   if (settings_.clients == TlsMode::kRequired) role.plaintext_refusal = kTlsRequiredReply;
+  role.lingering = lingering_clients_;
   return std::make_unique<TlsStream>(
       std::move(stream), loop, std::move(role),
       [this, report = std::move(on_refused)](const std::string& reason) {

@@ -10,6 +10,7 @@
 #ifndef PAXOSSTORE_NET_TLS_NODE_TLS_H_
 #define PAXOSSTORE_NET_TLS_NODE_TLS_H_
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -71,6 +72,8 @@ class NodeTls {
   System* const system_;
   const TlsSettings settings_;
   const NodeId self_;
+  const std::shared_ptr<std::atomic<int>> lingering_clients_ =
+      std::make_shared<std::atomic<int>>(0);
   mutable std::mutex mutex_;  // protects the fields below
   std::shared_ptr<const TlsContext> context_;
   TlsStats stats_;

@@ -18,6 +18,7 @@ struct TlsSettings {
   bool enabled() const { return clients != TlsMode::kOff || peers != TlsMode::kOff; }
 
   std::string certificate_file, key_file, ca_file;
+  std::string host;  // the node's own host, which clients expect in its certificate
   TlsMode clients = TlsMode::kOff, peers = TlsMode::kOff;
 };
 

@@ -30,6 +30,15 @@ struct TlsStream::State : std::enable_shared_from_this<State> {
 
   State(std::unique_ptr<Stream> stream, Executor* loop, OnRefused refused)
       : executor(loop), on_refused(std::move(refused)), lower(std::move(stream)) {}
+  ~State() {
+    if (is_counted) --*server.lingering;
+  }
+
+  // Returns whether the lower stream may stay open after the TlsStream is destroyed.
+  bool BeginLingering() {
+    is_counted = server.lingering != nullptr;
+    return !is_counted || ++*server.lingering <= kLingeringStreamsMax;
+  }
 
   bool is_open() const { return phase == Phase::kEncrypted || phase == Phase::kPlaintext; }
   bool is_passed_through() const { return phase == Phase::kPlaintext && failure.ok(); }
@@ -176,6 +185,7 @@ struct TlsStream::State : std::enable_shared_from_this<State> {
   Phase phase = Phase::kFirstByte;
   bool peer_is_plaintext = false;
   bool is_abandoned = false;  // whether the TlsStream was destroyed
+  bool is_counted = false;    // whether `server.lingering` includes this stream
   absl::Status failure;       // an error that ends both directions
   TimerId deadline, delivery;
 
@@ -227,7 +237,7 @@ TlsStream::~TlsStream() {
   const WaitDone wait = std::exchange(state.wait_done, nullptr);
   const bool is_encrypted = state.phase == State::Phase::kEncrypted && state.failure.ok();
   if (is_encrypted) ShutdownWrite();
-  if (!is_encrypted || !state.is_flushing) {
+  if (!is_encrypted || !state.is_flushing || !state.BeginLingering()) {
     state.lower.reset();
     return;
   }

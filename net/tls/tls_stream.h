@@ -10,6 +10,7 @@
 #ifndef PAXOSSTORE_NET_TLS_TLS_STREAM_H_
 #define PAXOSSTORE_NET_TLS_TLS_STREAM_H_
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <string>
@@ -27,6 +28,7 @@ class TlsStream final : public Stream {
   static constexpr Duration kHandshakeMax = Seconds(10), kLingerMax = Seconds(30);
   // The connection fails if the other end sends this many bytes in a row that contain no data.
   static constexpr size_t kOverheadBytesMax = 64 << 10;
+  static constexpr int kLingeringStreamsMax = 16;
 
   // Called if the handshake fails for another reason than a lost connection. It must not destroy
   // the stream.
@@ -37,6 +39,9 @@ class TlsStream final : public Stream {
     // The bytes with which a client that does not use TLS is sent away. If this is empty, such a
     // client is served in plaintext, and there is no time limit for its first byte.
     std::string plaintext_refusal = {};
+    // If not null, counts the server's destroyed streams whose sockets are still open. The limit on
+    // clients does not cover these, so beyond kLingeringStreamsMax a stream closes at once.
+    std::shared_ptr<std::atomic<int>> lingering = nullptr;
   };
 
   // Creates the end that has connected. `executor` is the loop of `lower`.

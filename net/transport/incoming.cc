@@ -113,7 +113,7 @@ void Incoming::OnPacket(Link& link, DecodedPacket& packet) {
   // rejected our hello.
   if (packet.hello.has_value() && packet.hello->refusal.empty()) {
     const std::string fault = me_.Meet(*packet.hello);
-    if (!fault.empty()) return Refuse(*connection, fault, "this node says: " + fault);
+    if (!fault.empty()) return Refuse(*connection, fault, "it says about this node: " + fault);
   }
   if (packet.hello.has_value() && !packet.hello->refusal.empty()) {
     ++stats_->refusals;
@@ -145,7 +145,7 @@ void Incoming::Shake(Connection& connection, const Hello& hello) {
   const Hello& first = challenged.has_value() ? challenged->dialler : hello;
   if (fault.empty()) fault = me_.Meet(first);
   if (fault.empty()) fault = TwinFault(first);
-  if (!fault.empty()) return Refuse(connection, fault, "this node says: " + fault);
+  if (!fault.empty()) return Refuse(connection, fault, "it says about this node: " + fault);
   Welcome(connection, first);
 }
 

@@ -118,7 +118,7 @@ void Outgoing::OnPacket(Link& link, DecodedPacket& packet) {
   if (fault.empty() && context_.twin_fault) fault = context_.twin_fault(greetings_.listener);
   if (fault.empty()) return ComeUp();
   ++context_.stats->refusals;
-  if (hello.refusal.empty()) link.SendHello(me_.ToRefusal("this node says: " + fault));
+  if (hello.refusal.empty()) link.SendHello(me_.ToRefusal("it says about this node: " + fault));
   GiveUp(fault);
 }
 

@@ -170,6 +170,8 @@ absl::StatusOr<std::unique_ptr<TlsContext>> NewSimTlsContext(const TlsFiles& fil
     return error(files.key, "the key does not belong to the certificate");
   if (const std::string fault = context->credentials.Verify(*own, files.mutual); !fault.empty())
     return error(files.certificate, "the certificate " + fault);
+  if (!files.host.empty() && own->host != "*" && own->host != files.host)
+    return error(files.certificate, "the certificate does not name the node's host " + files.host);
   context->credentials.shown = lines.back();
   context->own = {{own->uri}, own->expiry, own->expiry};
   return context;

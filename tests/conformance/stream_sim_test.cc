@@ -73,5 +73,22 @@ TEST(TlsStream, AServerLimitsIdleAndHostileClients) {
   });
 }
 
+TEST(TlsStream, OnlyALimitedNumberOfDestroyedStreamsKeepTheirSockets) {
+  SimulatedProcess::Run([](System& system) {
+    constexpr int kMax = net::TlsStream::kLingeringStreamsMax;
+    for (const int others : {kMax - 1, kMax}) {
+      const auto lingering = std::make_shared<std::atomic<int>>(others);
+      StreamTrial t(system);
+      t.UseTls(SimulatedTls::Files(), lingering);
+      while (t.accepted->TryWrite(std::string(10'000, 'x')).value() > 0) t.RunFor(Milliseconds(10));
+      t.accepted.reset();
+      t.RunFor(Seconds(1));
+      EXPECT_EQ(*lingering, kMax);
+      EXPECT_EQ(t.ReadToEnd(*t.dialled).ok(), others < kMax);
+      EXPECT_EQ(*lingering, others);
+    }
+  });
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -35,10 +35,12 @@ TEST(OpenSsl, UnusableFilesAreRefusedWithTheReason) {
   EXPECT_THAT(error(authority.Issue({.purposes = "serverAuth"})),
               StartsWith("node.crt: the certificate is for another purpose"));
   const TlsFiles own = authority.Issue(), foreign = TestAuthority("other").Issue();
-  EXPECT_EQ(error({own.certificate, foreign.key}),
-            "node.key: the key does not belong to the certificate");
+  EXPECT_EQ(
+      error({own.certificate, foreign.key}),
+      "node.key: the key does not belong to the certificate, which must come first in its file");
   EXPECT_EQ(error({own.certificate, own.key, foreign.authorities, true}),
-            "node.crt: the certificate is not signed by a trusted CA");
+            "node.crt: the certificate is not signed by a trusted CA, or its file lacks the "
+            "intermediate certificates");
   for (const auto file : {&TlsFiles::certificate, &TlsFiles::key, &TlsFiles::authorities}) {
     for (const size_t size : {0, 60}) {
       TlsFiles damaged = own;

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,13 +30,14 @@ struct StreamTrial {
   }
 
   // Puts mutual TLS over both ends, and completes the handshake.
-  void UseTls(const TlsFiles& files) {
+  void UseTls(const TlsFiles& files, std::shared_ptr<std::atomic<int>> lingering = nullptr) {
     tls = system.NewTlsContext(files).value();
     dialled =
         std::make_unique<net::TlsStream>(std::move(dialled), loop.get(), tls->NewClient(kHost));
     accepted = std::make_unique<net::TlsStream>(
         std::move(accepted), loop.get(),
-        net::TlsStream::ServerRole{[this] { return tls->NewServer(/*mutual=*/true); }});
+        net::TlsStream::ServerRole{[this] { return tls->NewServer(/*mutual=*/true); }, "",
+                                   std::move(lingering)});
     bool is_open = false;
     accepted->WaitWritable([&](absl::Status status) { is_open = status.ok(); });
     const bool completed = RunUntil([&] { return is_open; });

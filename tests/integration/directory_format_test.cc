@@ -81,7 +81,7 @@ TEST_F(DirectoryFormatTest, NothingIsWrittenInAFormatThatIsNotDurable) {
   format.Follow(all, Instant() + Seconds(1));
   EXPECT_EQ(format.now(), storage::kOldestDataFormat)
       << "a full disk is not asked, nor told of, every second";
-  format.Follow(all, Instant() + Seconds(61));
+  format.Follow(all, Instant() + Seconds(2));
   EXPECT_EQ(format.now(), kDataFormat + 2);
 }
 

@@ -48,7 +48,7 @@ class MonitoredTest(unittest.TestCase):
             self.nodes.node(number).metrics_port = port
         certificate, key = self.folder / "node.crt", self.folder / "node.key"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-days", "1", "-subj", "/CN=localhost",
-                        "-out", certificate, "-keyout", key], check=True, capture_output=True)
+                        "-addext", "subjectAltName=IP:127.0.0.1", "-out", certificate, "-keyout", key], check=True, capture_output=True)
         # With a declaration, the nodes send requests of their own, which must not appear in the statistics.
         self.nodes.configure("test", f"""shards: 2 threads: 2 store {{ segment_size: "1MiB" }} single_objects {{ prefixes: "jobs:" }}
             tls {{ certificate_file: "{certificate}" key_file: "{key}" ca_file: "{certificate}" clients: "optional" peers: "off" }}""")

@@ -270,7 +270,8 @@ TEST(ConfigTest, AllErrorsAreReportedAtOnce) {
 
 TEST(ConfigTest, MissingFileIsNamed) {
   const auto config = LoadConfig(net::RealSystem(), "/nonexistent/node.textproto", std::nullopt);
-  EXPECT_EQ(config.status().message(), "/nonexistent/node.textproto: cannot be read");
+  EXPECT_EQ(config.status().message(),
+            "/nonexistent/node.textproto: cannot be read: No such file or directory");
 }
 
 }  // namespace

@@ -83,13 +83,26 @@ class SafeDefaults(unittest.TestCase):
                 self.assertRegex(remote.recv(1000), reply)
             self.nodes.kill(1)
 
+    def test_a_host_name_that_means_loopback_is_refused_if_other_nodes_are_remote(self):
+        config = pathlib.Path(self.nodes.config(1))
+        peers, resp = (block + ' { listen: "0.0.0.0" }' for block in ("peers", "resp"))
+        for third, settings, is_refused in (("192.0.2.1", peers, True), ("192.0.2.1", resp, True), ("192.0.2.1", peers + resp, False),
+                                            ("127.0.0.1", "", False)):
+            nodes = "".join(f'nodes {{ id: {i} host: "{host}" peer_port: 8{i}00 resp_port: 700{i} }}'
+                            for i, host in enumerate(("localhost", "localhost", third), 1))
+            config.write_text(f'cluster: "c" self: 1 data_dir: "{self.folder}/d" {nodes} {settings}', "utf-8")
+            code, said = run(self.binary, "--config", config, "--check-config")
+            self.assertEqual((code, "/etc/hosts" in said), (2 if is_refused else 0, is_refused), said)
+
     def test_a_backup_needs_an_administrator_and_is_private(self):
         self.start_with_users()
         backup = self.folder / "backup"
         self.assertIn("The only node is healthy", self.control("reader", "health", self.nodes.config(1))[1])
-        code, said = self.control("app", "backup", self.address, backup)
-        self.assertEqual(code, 2)
-        self.assertIn("needs the role admin", said)
+        self.assertRegex(self.control("nobody", "health", self.nodes.config(1))[1], "not asked: the password .*\n.*is unknown")
+        for user in ("app", "reader"):
+            code, said = self.control(user, "backup", self.address, backup)
+            self.assertEqual(code, 2)
+            self.assertIn("needs the role admin", said)
         code, said = self.control("root", "backup", self.address, backup)
         self.assertEqual(code, 0, said)
         self.assert_private(backup)

@@ -5,6 +5,7 @@ Prefixes and databases that are declared to be one object, on real nodes.
 """
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -57,6 +58,9 @@ class SingleObjectsTest(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stdout + done.stderr
 
+    def health(self, nodes):
+        return subprocess.run([PAXOSCTL, "health", nodes.config(1)], capture_output=True, text=True, timeout=TIMEOUT, check=False).stdout
+
     def test_commands_work_on_all_keys_of_one_object(self):
         nodes = self.cluster(DECLARED)
         waiter = Waiter(nodes, 2, "BLPOP", "rq:high", "rq:low", 0)
@@ -105,8 +109,10 @@ class SingleObjectsTest(unittest.TestCase):
         self.restart(nodes, DECLARED, 1, 2)
         self.await_info(nodes, "single_objects_state:refused", 1, 2)
         self.assertIn('the key "rq:old" of database 0 exists', nodes.log(1))
+        self.assertIn("single_objects of node 2 are refused", self.health(nodes))
         self.assertEqual(nodes.ask(1, ("GETDEL", "rq:old")), ["v"])
         self.await_info(nodes, "single_objects_awaits:3", 1)
+        self.assertIn("single_objects of node 1 take effect when node 3 runs", self.health(nodes))
         self.assertIn("not done", str(nodes.try_once(1, ("SET", "rq:early", "v"))))
         self.restart(nodes, DECLARED, 3)
         nodes.ask(3, ("SET", "rq:new", "v"))
@@ -151,6 +157,16 @@ class SingleObjectsTest(unittest.TestCase):
         recovered.configure("new", "shards: 2")
         recovered.start(1)
         self.assertEqual(recovered.ask(1, *reads), expected)
+
+    def test_a_rule_chooses_the_engine_of_a_declared_object(self):
+        rules = 'rules { prefix: "rq" engine: "bitcask" } rules { prefix: "{db}1" engine: "main_delta" } otherwise: "lsm"'
+        nodes = self.cluster(f"{DECLARED} engines {{ {rules} }}", count=1)
+        for write, used in (("HSET rq:h f v", {"bitcask"}), ("SELECT 1; HSET h f v", {"bitcask", "main_delta"})):
+            nodes.ask(1, *commands(write))
+            deadline = time.monotonic() + TIMEOUT  # An entry reaches its engine some time after the reply.
+            while (found := set(re.findall(r"engine_(\w+):.*applied_bytes=[1-9]", nodes.ask(1, ("INFO", "engines"))[0]))) != used:
+                self.assertLess(time.monotonic(), deadline, found)
+                time.sleep(0.02)
 
     def test_a_wrong_declaration_is_named(self):
         for fields, error in (('prefixes: "a" prefixes: "ab"', "prefixes: .* overlaps"), ("databases: 16", "databases: .* 0 to 15"),

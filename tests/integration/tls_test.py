@@ -7,6 +7,7 @@ Follows docs/TLS.md with real nodes, and with certificates from the commands in 
 import contextlib
 import os
 import pathlib
+import select
 import shutil
 import signal
 import socket
@@ -151,7 +152,7 @@ class Tls(unittest.TestCase):
         self.assertAlmostEqual(info["tls_ca_expiry"], time.time() + 3650 * DAY, delta=DAY)
 
     def test_clients_are_told_what_is_wrong(self):
-        self.configure(certificates.settings('peers: "off"'), members=(1,))
+        self.configure(certificates.settings('peers: "off"') + 'resp { listen: "0.0.0.0" }', members=(1,))
         self.nodes.start(1)
         self.await_log(1, "ready:")
         self.assertIn("requires TLS", run("redis-cli", "-p", self.nodes.port, "ping").stdout)
@@ -160,14 +161,39 @@ class Tls(unittest.TestCase):
         status = (self.paxosctl, "cluster", "status")
         self.assertIn("--tls --cacert", run(*status, self.address, env={**os.environ, "REDISCLI_AUTH": "any"}).stdout)
         self.assertIn("not signed by a trusted CA", run(*status, self.address, "--tls").stdout)
-        self.assertIn("does not name this host", run(*status, f"localhost:{self.nodes.port}", "--cacert", self.ca).stdout)
+        for host in ("localhost", "127.0.0.2"):
+            self.assertIn("does not name this host", run(*status, f"{host}:{self.nodes.port}", "--cacert", self.ca).stdout)
+        self.assertRegex(run(self.paxosctl, "health", self.nodes.config(1)).stdout, "not asked: .*requires TLS.*\n.*is unknown")
         connect = ("openssl", "s_client", "-connect", self.address, "-cipher", "DEFAULT:@SECLEVEL=0")
         self.assertIn("alert protocol version", run(*connect, "-tls1_1").stdout)
         self.assertIn("Cipher is ECDHE", run(*connect, "-tls1_2").stdout)
 
-        self.ca = certificates.create(self.folder, (1,), names="DNS:localhost,IP:10.0.0.1")
-        self.reload(1)
-        self.assertIn("does not name this host", run(*status, self.address, "--cacert", self.ca).stdout)
+        certificates.create(self.folder / "new", (1,), names="DNS:localhost,IP:10.0.0.1")
+        shutil.copytree(self.folder / "new/node-1", self.folder / "node-1", dirs_exist_ok=True)
+        self.reload(1, "does not name the node's host 127.0.0.1")
+        self.assertIn("Node 1 has refused its new certificates", run(self.paxosctl, "health", self.address, "--cacert", self.ca).stdout)
+
+    def test_clients_that_leave_without_reading_keep_few_sockets_open(self):
+        self.configure(certificates.settings(), members=(1,))
+        self.nodes.start(1)
+        self.await_log(1, "ready:")
+        client = self.client(1)
+        client.set("large", bytes(300_000))
+        context = ssl.create_default_context(cafile=self.ca)
+        descriptors = f"/proc/{self.nodes.running[1].pid}/fd"
+        before = len(os.listdir(descriptors))
+        for _ in range(64):
+            raw = socket.socket()
+            raw.settimeout(TIMEOUT)
+            raw.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
+            raw.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 200)  # This keeps the node's send buffer small.
+            raw.connect((HOST, self.nodes.port))
+            deaf = self.enterContext(context.wrap_socket(raw, server_hostname=HOST))
+            deaf.sendall(b"GET large\r\n")
+            select.select([deaf], [], [], TIMEOUT)
+            deaf.shutdown(socket.SHUT_WR)
+        self.wait_until(lambda: client.info("clients")["connected_clients"] == 1)
+        self.assertLess(len(os.listdir(descriptors)) - before, 32)
 
     def test_a_stopping_node_delivers_its_replies(self):
         self.configure(certificates.settings(), members=(1,))
@@ -228,6 +254,7 @@ class Tls(unittest.TestCase):
                            (certificates.settings().replace("ca.crt", "none"), "tls.ca_file: .*none: cannot be read"),
                            (certificates.settings('peers: "on"'), "tls.peers: .*required"),
                            ('tls { key_file: "-----BEGIN" }', "tls.key_file: expected a path"),
+                           ("tls {} tls {}", "Merge them into one"),
                            ("tls {}", "tls.certificate_file: is missing")):
             self.configure(tls)
             done = run(self.binary, "--config", self.nodes.config(1), "--check-config")

@@ -325,7 +325,8 @@ TEST_F(TransportTest, AnotherClusterIsRefusedWithALogLineAtBothEnds) {
   ASSERT_TRUE(RunUntil(
       loop_,
       [&] {
-        return a.Logged("refused this node: this node says: it belongs to another cluster") &&
+        return a.Logged(
+                   "refused this node: it says about this node: it belongs to another cluster") &&
                b.Logged("refused the connection from 127.0.0.1");
       }))
       << a.lines.str() << b.lines.str();

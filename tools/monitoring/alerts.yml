@@ -151,3 +151,10 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} could not reload its certificates."
+
+      - alert: PaxosStoreSingleObjectsPending
+        expr: paxosstore_single_objects_agreed == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The setting single_objects of {{ $labels.instance }} is not in effect."

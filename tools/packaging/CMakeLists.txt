@@ -10,11 +10,11 @@ set(server COMPONENT server EXCLUDE_FROM_ALL)
 install(TARGETS paxosstored DESTINATION bin ${server})
 install(FILES server/node.textproto DESTINATION /etc/paxosstore ${server})
 install(FILES server/paxosstored.service DESTINATION /lib/systemd/system ${server})
-install(DIRECTORY ../monitoring DESTINATION share/paxosstore ${server} PATTERN *.md EXCLUDE)
 
 # paxsim looks for its companion programs in its own folder, and for its scenarios in ../../share/paxosstore.
 set(tools COMPONENT tools EXCLUDE_FROM_ALL)
 install(TARGETS paxosctl DESTINATION bin ${tools})
+install(DIRECTORY ../monitoring DESTINATION share/paxosstore ${tools} PATTERN *.md EXCLUDE)
 install(TARGETS paxsim paxsim_planted paxsim-guest paxsim-machine DESTINATION lib/paxosstore ${tools})
 install(FILES tools.lintian-overrides DESTINATION share/lintian/overrides RENAME paxosstore-tools ${tools})
 
@@ -29,7 +29,7 @@ function(install_with_paths destination)
 endfunction()
 install_with_paths(share/paxosstore scenarios/*.textproto sim/store/real/*.textproto)
 install_with_paths(share/doc/paxosstore docs/* core/*.md net/*.md net/node/*.proto reports/*.md scenarios/*.md scenarios/*.proto
-  sim/*.md storage/*.md tools/*.md)
+  sim/*.md storage/*.md tools/*.md tools/monitoring/*.yml)
 file(GLOB documents "${CMAKE_SOURCE_DIR}/*.md")
 install(FILES ${documents} DESTINATION share/doc/paxosstore ${tools})
 

@@ -25,8 +25,7 @@ set(CPACK_DEBIAN_SERVER_DESCRIPTION "replicated key-value store without a leader
 The nodes of a PaxosStore cluster agree on every key by Paxos. Each node takes
 reads and writes while a majority of the nodes is up.
 
-This package contains the node paxosstored, its systemd service, alert rules
-for Prometheus and a dashboard for Grafana.")
+This package contains the node paxosstored and its systemd service.")
 
 set(CPACK_DEBIAN_TOOLS_PACKAGE_NAME paxosstore-tools)
 set(CPACK_DEBIAN_TOOLS_PACKAGE_SECTION database)
@@ -36,7 +35,8 @@ set(CPACK_DEBIAN_TOOLS_DESCRIPTION "administration tool, simulator and documents
 paxosctl checks the health of a cluster, changes its members, and makes and
 restores backups. paxsim runs the store in a deterministic simulator.
 
-This package also contains the scenarios of the simulator.")
+This package also contains the scenarios of the simulator, alert rules for
+Prometheus and a dashboard for Grafana.")
 
 set(CPACK_DEBIAN_PAXSIM_PACKAGE_NAME libpaxsim-dev)
 set(CPACK_DEBIAN_PAXSIM_PACKAGE_SECTION libdevel)

@@ -37,6 +37,9 @@ constexpr int kDumpTriesMax = 5;
 // Sends `command` and returns the reply, which must be an array of at least two items.
 absl::StatusOr<Reply> AskForArray(StoreClient& store, const StoreClient::Words& command) {
   ASSIGN_OR_RETURN(Reply reply, store.Do(command));
+  if (reply.text.starts_with("NOPERM"))
+    return absl::PermissionDeniedError(
+        "NOPERM: a backup needs the role admin; name such a user in PAXOSCTL_USER");
   if (reply.items.size() < 2)
     return absl::FailedPreconditionError("unexpected reply from the node: " + ToString(reply));
   return reply;

@@ -24,7 +24,7 @@ namespace paxosstore::admin {
 namespace {
 
 constexpr char kHealthFooter[] = R"(
-FILE is the configuration file of any node of the cluster.
+NODE is the configuration file of any node of the cluster, or the client address of a running node, as host:port.
   votes        the number of nodes whose votes count, as this node sees it
   to restore   objects that this node may have lost, whose elements it lacks, or that differed in its
                last comparison with another node. Until it is 0, they have fewer good copies than they should
@@ -33,7 +33,8 @@ Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
   1 the cluster serves, but do not stop another node; or the disk of a node is full, or two
     processes claim the id of one node
-  2 some slots are not served (it prints how many, and their nodes), or the file cannot be read)";
+  2 some slots are not served (it prints how many, and their nodes), no node could be asked,
+    or the file cannot be read)";
 
 constexpr int kMayTakeOneDown = 0, kServes = 1, kDoesNotServe = 2;
 
@@ -65,6 +66,8 @@ uint64_t NewestFormatInUse(const std::vector<NodeHealth>& nodes) {
 // Returns why the node is not healthy, or an empty string if it is.
 std::string Trouble(const NodeConfig& config, const NodeHealth& node, const Holdings& holdings,
                     uint64_t format_in_use) {
+  if (absl::IsUnauthenticated(node.info.status()))
+    return "not asked: " + std::string(node.info.status().message());
   if (!node.info.ok()) return "down: " + std::string(node.info.status().message());
   const std::string cluster = node.info->Text("cluster_name");
   if (cluster != config.cluster) return "belongs to another cluster: '" + cluster + "'";
@@ -114,9 +117,40 @@ void PrintAwaitedPrograms(System& system, const std::vector<NodeHealth>& nodes) 
   for (const NodeHealth& node : nodes) {
     if (!node.info.ok()) continue;
     const std::string awaited = node.info->Text("newest_data_format_awaits");
-    if (awaited.empty()) continue;
+    // A node of a new cluster does not know the versions of the others before it has heard from
+    // them.
+    if (awaited.empty() || !node.info->Text("awaited_nodes").empty()) continue;
     Print(system, "Node %u keeps data format %s until node %s runs a version that reads %s.\n",
           node.id, node.info->Text("data_format"), awaited, node.info->Text("newest_data_format"));
+  }
+}
+
+// Prints the nodes whose setting single_objects is not in effect. This does not change the exit
+// code, because a change of that setting is completed by restarting the remaining nodes.
+void PrintPendingDeclarations(System& system, const std::vector<NodeHealth>& nodes) {
+  for (const NodeHealth& node : nodes) {
+    if (!node.info.ok()) continue;
+    const std::string awaited = node.info->Text("single_objects_awaits");
+    if (!awaited.empty()) {
+      Print(system,
+            "The single_objects of node %u take effect when node %s runs with the same ones.\n",
+            node.id, awaited);
+    } else if (node.info->Text("single_objects_state") == "refused") {
+      Print(system,
+            "The single_objects of node %u are refused. Its log names the key that they would "
+            "hide.\n",
+            node.id);
+    }
+  }
+}
+
+void PrintFailedReloads(System& system, const std::vector<NodeHealth>& nodes) {
+  for (const NodeHealth& node : nodes) {
+    if (node.info.ok() && node.info->Text("tls_last_reload") == "failed")
+      Print(system,
+            "Node %u has refused its new certificates, and would not start with them. Its log has "
+            "the reason.\n",
+            node.id);
   }
 }
 
@@ -170,10 +204,22 @@ bool AllGroupsServe(System& system, const GroupHealth& groups) {
   return MUTATE(kHealthJudgesNodes, unserved == 0, unserved < kSlots);
 }
 
-absl::StatusOr<int> Health(System& system, const std::string& file) {
+// Returns the cluster's name and its nodes from `source`, which is a file or the address of a node.
+absl::StatusOr<NodeConfig> ClusterNamedBy(System& system, const std::string& source) {
+  absl::StatusOr<NodeConfig> loaded = LoadConfig(system, source, std::nullopt);
+  if (!absl::IsNotFound(loaded.status()) || source.find(':') == source.npos) return loaded;
+  ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(system, source));
+  NodeConfig config;
+  config.cluster = view.cluster();
+  for (const NodeId node : view.Known()) config.nodes.push_back(view.Where(node));
+  return config;
+}
+
+absl::StatusOr<int> Health(System& system, const std::string& source) {
   std::map<NodeId, Holdings> holdings;
   std::optional<Survey> survey;
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(system, file, &holdings, &survey));
+  ASSIGN_OR_RETURN(const NodeConfig named, ClusterNamedBy(system, source));
+  const NodeConfig config = WithCurrentMembers(system, named, &holdings, &survey);
   const std::vector<NodeHealth> nodes = AskAll(system, config);
   TextTable table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   const uint64_t format_in_use = NewestFormatInUse(nodes);
@@ -197,14 +243,26 @@ absl::StatusOr<int> Health(System& system, const std::string& file) {
                trouble.empty() ? "-" : trouble});
   }
   Print(system, "%s", table.Text());
+  if (std::ranges::none_of(nodes, [](const NodeHealth& node) { return node.info.ok(); })) {
+    Print(system, "No node could be asked, so the state of the cluster is unknown.\n");
+    return kDoesNotServe;
+  }
   PrintAwaitedPrograms(system, nodes);
+  PrintPendingDeclarations(system, nodes);
+  PrintFailedReloads(system, nodes);
   const bool has_duplicates = !PLANTED_BUG(kHealthOmitsTwin) && PrintDuplicates(system, nodes);
   if (!survey.has_value() && reach_all.empty()) {
     Print(system, "The cluster does not serve: no node reaches a quorum for all slots.\n");
     return kDoesNotServe;
   }
   const GroupHealth groups = survey.has_value() ? JudgeGroups(*survey, reach_all) : GroupHealth();
-  if (!AllGroupsServe(system, groups)) return kDoesNotServe;
+  if (!AllGroupsServe(system, groups)) {
+    if (restoring)
+      Print(system,
+            "If several disks were lost, this will not end by itself: see paxosctl recover "
+            "--help.\n");
+    return kDoesNotServe;
+  }
   bool may_lose_one = !has_duplicates && whole == nodes.size() &&
                       AllReachEachOther(system, nodes, holdings, groups);
   if (PLANTED_BUG(kHealthContentWithMajority)) may_lose_one = 2 * whole > nodes.size();
@@ -228,12 +286,13 @@ absl::StatusOr<int> Health(System& system, const std::string& file) {
 }  // namespace
 
 void AddHealth(System& system, const CliCommand& paxosctl) {
-  const auto file = std::make_shared<std::string>();
+  const auto source = std::make_shared<std::string>();
   const CliCommand command = paxosctl.Add(
       "health", "Shows the health of a running cluster, and whether it is safe to stop a node now");
-  command.Text("FILE", file.get(), "The configuration file of any node of the cluster").Required();
+  command.Text("NODE", source.get(), "The configuration file or the client address of any node")
+      .Required();
   command.Footer(kHealthFooter);
-  command.Runs([&system, file] { return ExitCode(system, Health(system, *file)); });
+  command.Runs([&system, source] { return ExitCode(system, Health(system, *source)); });
 }
 
 }  // namespace paxosstore::admin

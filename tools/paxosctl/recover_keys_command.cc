@@ -86,7 +86,8 @@ absl::StatusOr<bool> TellAll(System& system, const NodeConfig& config,
 }
 
 absl::StatusOr<int> RecoverKeys(System& system, const KeysOrder& order) {
-  ASSIGN_OR_RETURN(const NodeConfig config, LoadCurrentConfig(system, order.file));
+  ASSIGN_OR_RETURN(const NodeConfig loaded, LoadConfig(system, order.file, std::nullopt));
+  const NodeConfig config = WithCurrentMembers(system, loaded);
   ASSIGN_OR_RETURN(const Recovering recovering, AskForRecovering(system, config));
   if (recovering.objects == 0 && !recovering.incomplete) {
     Print(system, "No key is recovering.\n");

@@ -10,6 +10,7 @@
 #include "core/base/planted_bug.h"
 #include "core/wire/frame.h"
 #include "net/node/config.h"
+#include "net/node/listen_check.h"
 #include "net/node/node.h"
 #include "net/node/secret_file.h"
 #include "net/node/version.h"
@@ -67,8 +68,9 @@ from a backup, start it with --disk-restored.
 Errors that clients see: CLUSTERDOWN, LOADING and OVERLOADED mean that the request was not done. UNKNOWN means that it
 may be done, now or later.
 
+A node listens at its host, unless resp { listen: "0.0.0.0" } and peers { listen: "0.0.0.0" } say otherwise.
 --settings prints the defaults. net/node/config.proto and net/node/settings/shard.proto explain
-the settings.
+all settings; the package paxosstore-tools has them in /usr/share/doc/paxosstore.
 Exit codes: 0 stopped by a signal, 1 failed (the last log line says why), 2 bad usage or configuration.
 )";
 
@@ -161,6 +163,8 @@ int Run(System& system, const Arguments& arguments, const std::string& version) 
   auto tls = net::NodeTls::Load(&system, config->tls, config->self);
   if (!tls.ok()) return Complain(system, tls.status().message(), kExitUsage);
   config->server.tls = *std::move(tls);
+  if (const absl::Status listens = CheckListensForOthers(system, *config); !listens.ok())
+    return Complain(system, listens.message(), kExitUsage);
   if (arguments.check) {
     system.console().Print(absl::StrFormat(
         "%s: ok: node %u of cluster '%s', %u nodes, %u shard(s)\n", config->file,
@@ -183,7 +187,7 @@ int RunPaxosstored(System& system, const std::vector<std::string>& arguments,
   line.Version("paxosstored " + version + "\nfiles: " + storage::KnownFormats() +
                "\nprotocol between nodes: " + SpokenVersions());
   line.Prints("--settings", DefaultSettings(system),
-              "Print all settings with their defaults, and exit");
+              "Print the settings that have defaults, and exit");
   line.Text("--config", &given.config, "The configuration file of the node").Named("FILE");
   line.Number("--node", &given.node, "The id of this node in the configuration; overrides `self`");
   line.Flag("--check-config", &given.check, "Check the configuration, print any errors, and exit");

@@ -35,8 +35,10 @@ class SyntaxErrors : public google::protobuf::io::ErrorCollector {
   SyntaxErrors(const google::protobuf::Descriptor* file, bool has_secrets, Errors* errors)
       : file_(file), has_secrets_(has_secrets), errors_(errors) {}
   void AddError(int line, int column, const std::string& message) override {
+    const bool is_repeated = message.starts_with("Non-repeated field");
     errors_->Add({line, column},
-                 (has_secrets_ ? WithoutInput(message) : message) + WhereItIsNow(message, *file_));
+                 (has_secrets_ ? WithoutInput(message) : message) +
+                     (is_repeated ? " Merge them into one." : WhereItIsNow(message, *file_)));
   }
   void AddWarning(int line, int column, const std::string& message) override {
     AddError(line, column, message);

@@ -18,6 +18,11 @@ namespace paxosstore::sim {
 inline constexpr char kReaderUser[] = "reader", kTenantUser[] = "tenant";
 inline constexpr char kTenantPrefix[] = "resp:tenant:";
 
+// These prefixes cover the generated keys of the history, the job queue, the clients' counters, and
+// the keys of the user kTenantUser.
+inline constexpr const char* kDeclaredPrefixes[] = {"k",         "p",           "t",
+                                                    "resp:jobs", "resp:count:", kTenantPrefix};
+
 // The settings of the nodes' RESP servers that clients and oracles have to know.
 struct ServerSettings {
   // The password of the user "default", or empty if clients need not authenticate.
@@ -34,6 +39,8 @@ struct ServerSettings {
   uint32_t clients_max = 0;
   Duration idle_timeout, drain_max;
   std::string tls = "off";  // the setting `tls { clients }`
+  // If true, each of kDeclaredPrefixes is one object (docs/SINGLE_OBJECTS.md).
+  bool single_objects = false;
 };
 
 class ClusterFacts {

@@ -146,9 +146,12 @@ void Execute(Caller& caller, Connection& connection, const ScriptedOperation& op
         record->End(answer);
         const Operation& read = watched->operation();
         const Operation& exec = record->operation();
-        // WATCH compares a key with a tag by its value, so it may miss a change that was undone.
+        // WATCH compares a key that shares its object by its value, so it may miss a change that
+        // was undone.
         const std::string_view key = read.commands[0].Key(0);
-        if (answer.ok() && ObjectOfKey(key) == key && read.replies[0] != exec.replies[0]) {
+        const bool is_alone =
+            ObjectOfKey(key) == key && !caller.shared().cluster().settings().single_objects;
+        if (answer.ok() && is_alone && read.replies[0] != exec.replies[0]) {
           caller.shared().Report(kWatchSeesChangesName,
                                  "EXEC has run although the key changed after WATCH: " +
                                      ToString(read) + ", then " + ToString(exec));

@@ -67,6 +67,10 @@ std::string ConfigText(const NodeFile& file, WorldOptions world, const NodeOptio
   for (const NodeId member : file.initial_members) config.add_initial_members(member.value());
   config.set_shards(world.shards);
   config.set_threads(options.threads);
+  if (options.server.single_objects) {
+    for (const char* prefix : kDeclaredPrefixes)
+      config.mutable_single_objects()->add_prefixes(prefix);
+  }
   WriteServerSettings(options.server, file.self, config.mutable_resp());
   settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},
                       {&world.shard, &world.store, &world.engines});

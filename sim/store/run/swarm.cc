@@ -31,6 +31,7 @@ constexpr SwarmPart kSwarmParts[] = {
     {"swarm whole nodes", DrawWholeNodes, Level::kNodes},
     {"swarm tls", DrawTls, Level::kNodes},
     {"swarm bundles", DrawBundles},
+    {"swarm single objects", DrawSingleObjects, Level::kNodes},
 };
 
 }  // namespace

@@ -115,6 +115,15 @@ void DrawTls(RandomStream& random, Scenario* scenario) {
   }
 }
 
+void DrawSingleObjects(RandomStream& random, Scenario* scenario) {
+  const WorldOptions& world = scenario->world;
+  // An old version prevents any declaration, and a small size limit leaves no room for many keys.
+  const bool is_possible =
+      world.old_data_format == 0 && world.shard.object_bytes_max >= ShardOptions().object_bytes_max;
+  bool& declares = scenario->node.server.single_objects;
+  declares = is_possible && (declares || random.Below(6) == 0);
+}
+
 void DrawWholeNodes(RandomStream& random, Scenario* scenario) {
   DrawNodeOptions(random, scenario);
   DrawServerSettings(random, &scenario->node.server);

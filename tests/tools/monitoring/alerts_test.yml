@@ -292,3 +292,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: bad, instance: bad}
             exp_annotations: {summary: "bad could not reload its certificates."}
+  - interval: 1m
+    input_series:
+      - {series: 'paxosstore_single_objects_agreed{cluster="bad",instance="bad"}', values: '0+0x80'}
+      - {series: 'paxosstore_single_objects_agreed{cluster="good",instance="good"}', values: '1+0x80'}
+    alert_rule_test:
+      - {alertname: PaxosStoreSingleObjectsPending, eval_time: 14m, exp_alerts: []}
+      - alertname: PaxosStoreSingleObjectsPending
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, instance: bad}
+            exp_annotations: {summary: "The setting single_objects of bad is not in effect."}

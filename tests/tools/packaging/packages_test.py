@@ -131,12 +131,20 @@ class Packages(unittest.TestCase):
         self.assertNotIn("hello", first.run(shell + "redis-cli -h 10.0.0.2 -p 7001 get greeting", code=None))
         first.run("systemctl reload paxosstored")
         self.await_output(first, "journalctl -u paxosstored", r"paxosstored\[.*reloaded")
+        first.run("chmod 600 /etc/paxosstore/node.key; systemctl reload paxosstored", code=1)
+        self.await_output(first, shell + check, "Node 1 has refused its new certificates")
+        first.run("chmod 640 /etc/paxosstore/node.key; systemctl reload paxosstored")
 
         install, configure, query = guide("Monitoring")
         first.run(install, online=True)
         first.run(configure)
         self.await_output(first, query, "=> 3 ")
         self.assertRegex(first.run(shell + "".join(guide("Backup and restore"))), r"(?s)\n1\n.*\nhello$")
+
+        renew, restore = guide("After the loss of the cluster")
+        for machine in machines:
+            machine.run(renew)
+        self.await_output(first, shell + restore + "redis-cli --tls --cacert ca.crt -h 10.0.0.2 -p 7001 get greeting", "\nhello$")
 
         token, replace = guide("A new machine")
         first.run(shell + token + "mv token node-3")
