@@ -307,7 +307,13 @@ bool Rejoining::ComesBeforeBootstrap(const Message& message) const {
       bootstrapping || (attempt_ != nullptr && MayBootstrap() && !attempt_->is_known_as_old);
   const bool may_carry_entry = std::holds_alternative<PaxosMessage>(message.body) ||
                                std::holds_alternative<ReadReply>(message.body);
-  return may_be_new && may_carry_entry && !PLANTED_BUG(kLearnsBeforeBootstrap);
+  // Anti-entropy would find the same differences at full speed for as long as entries are ignored.
+  const auto* const digest = std::get_if<VersionDigest>(&message.body);
+  const auto* const reply = std::get_if<VersionDigestReply>(&message.body);
+  const bool calls_for_repair =
+      (digest != nullptr && !digest->items.empty()) || (reply != nullptr && reply->differ > 0);
+  return may_be_new && (may_carry_entry || calls_for_repair) &&
+         !PLANTED_BUG(kLearnsBeforeBootstrap);
 }
 
 bool Rejoining::Disregards(NodeId from, const Message& message) const {
