@@ -108,9 +108,9 @@ struct Holdings {
   size_t replicas = SIZE_MAX;
 };
 
-// Returns `config`. If any of its nodes answers, first replaces the node list with the cluster's
-// current members and addresses, and fills the optional outputs: `holdings` with each member's
-// shard counts, and `told` with the members' answers.
+// Returns `config` with its node list replaced by the cluster's current members and addresses, and
+// fills the optional outputs: `holdings` with each member's shard counts, and `told` with the
+// members' answers. If no listed node answers, returns `config` unchanged.
 NodeConfig WithCurrentMembers(System& system, NodeConfig config,
                               std::map<NodeId, Holdings>* holdings = nullptr,
                               std::optional<Survey>* told = nullptr);

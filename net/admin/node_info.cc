@@ -9,7 +9,8 @@
 namespace paxosstore::admin {
 namespace {
 
-// A node that is in protected mode or requires TLS closes the connection after such a reply.
+// Returns true if `reply` says that the node is in protected mode or requires TLS. The node closes
+// the connection after either error.
 bool RefusesConnection(const model::Reply& reply) {
   return reply.text.starts_with("DENIED") || reply.text.starts_with("ERR this node requires TLS");
 }

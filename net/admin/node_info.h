@@ -19,9 +19,10 @@ std::optional<std::string> NodePassword(const System& system);
 // Returns the user to whom that password belongs: the variable PAXOSCTL_USER, or else "default".
 std::string NodeUser(const System& system);
 
-// Sends a command to a node and returns its reply: a string, or an integer in decimal. Unavailable,
-// with the reason, after an error or if there is no reply within two seconds. Unauthenticated if
-// the node demands TLS or another password.
+// Sends a command to a node and returns its reply: a string, or an integer in decimal. Returns
+// Unauthenticated if the password is missing or wrong, or if the node refuses plaintext or remote
+// clients. Returns Unavailable, with the reason, after any other error or if the node does not
+// reply within two seconds.
 [[nodiscard]] absl::StatusOr<std::string> AskNode(System& system, const std::string& host,
                                                   uint16_t port,
                                                   const std::vector<std::string>& words);

@@ -11,7 +11,9 @@
 namespace paxosstore {
 namespace {
 
-// The first retries come soon, because the keys of a new declaration are refused until the upgrade.
+// A failed upgrade of the data format is retried after these delays. They start short because the
+// setting single_objects needs the new format, and clients cannot use the keys that it names until
+// the upgrade succeeds.
 constexpr ExponentialBackoff kUpgradeRetries{Seconds(2), Seconds(60)};
 
 }  // namespace

@@ -39,8 +39,9 @@ class TlsStream final : public Stream {
     // The bytes with which a client that does not use TLS is sent away. If this is empty, such a
     // client is served in plaintext, and there is no time limit for its first byte.
     std::string plaintext_refusal = {};
-    // If not null, counts the server's destroyed streams whose sockets are still open. The limit on
-    // clients does not cover these, so beyond kLingeringStreamsMax a stream closes at once.
+    // All streams of a server may share this counter of the sockets that stay open to send a last
+    // record after their stream was destroyed. The limit on clients does not cover those sockets,
+    // so any beyond kLingeringStreamsMax are closed at once. If this is null, there is no limit.
     std::shared_ptr<std::atomic<int>> lingering = nullptr;
   };
 

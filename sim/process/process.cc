@@ -33,8 +33,9 @@ std::vector<FiberStackPtr> spare_stacks;
 // The exception that unwinds the fibers of a process that has ended.
 struct ProcessEnded {};
 
-// Gives up a fiber that cannot be unwound. What it owns is leaked on purpose, so a build with
-// LeakSanitizer keeps its stack, through which that memory stays reachable.
+// Abandons a fiber whose destructors cannot run, which leaks the memory that it owns. Sanitizer
+// builds never free or reuse the fiber's stack, so that LeakSanitizer still finds pointers to that
+// memory and does not report it.
 void AbandonAndLeak(Fiber& fiber) {
   fiber.Abandon();
 #ifdef ABSL_HAVE_ADDRESS_SANITIZER

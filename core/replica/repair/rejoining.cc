@@ -307,7 +307,8 @@ bool Rejoining::ComesBeforeBootstrap(const Message& message) const {
       bootstrapping || (attempt_ != nullptr && MayBootstrap() && !attempt_->is_known_as_old);
   const bool may_carry_entry = std::holds_alternative<PaxosMessage>(message.body) ||
                                std::holds_alternative<ReadReply>(message.body);
-  // Anti-entropy would find the same differences at full speed for as long as entries are ignored.
+  // A replica that ignores log entries cannot be repaired, so it also ignores the anti-entropy
+  // messages that would start a repair. Otherwise its peers would resend the same values in a loop.
   const auto* const digest = std::get_if<VersionDigest>(&message.body);
   const auto* const reply = std::get_if<VersionDigestReply>(&message.body);
   const bool calls_for_repair =

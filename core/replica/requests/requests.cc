@@ -251,7 +251,9 @@ void Requests::TakeOver(Object& object, Batch started, std::vector<OpPtr> queued
   } else {
     queue.PutBack(object, std::move(started.ops));
   }
-  // The row may have learnt an entry since the queued writes arrived.
+  // A log entry may have been chosen while these writes were queued at the row. They are checked
+  // for duplicates now, because the deduplication window may no longer cover them when their turn
+  // comes.
   if (!object.HasBatch()) evaluator_.KeepQueueCurrent(object);
   if (core_->failed) return;
   OnActivity(object);

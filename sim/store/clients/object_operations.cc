@@ -146,8 +146,8 @@ void Execute(Caller& caller, Connection& connection, const ScriptedOperation& op
         record->End(answer);
         const Operation& read = watched->operation();
         const Operation& exec = record->operation();
-        // WATCH compares a key that shares its object by its value, so it may miss a change that
-        // was undone.
+        // For a key with a {tag} or a declared prefix, WATCH may compare only the value. It can
+        // then miss a change that was undone, so such keys are not checked.
         const std::string_view key = read.commands[0].Key(0);
         const bool is_alone =
             ObjectOfKey(key) == key && !caller.shared().cluster().settings().single_objects;

@@ -26,7 +26,8 @@ void DrawEndPhases(RandomStream& random, Scenario* scenario);
 void DrawWholeNodes(RandomStream& random, Scenario* scenario);
 // Gives a quarter of the runs with whole nodes TLS, and a procedure or a mistake that concerns it.
 void DrawTls(RandomStream& random, Scenario* scenario);
-// In some runs with whole nodes, declares the prefixes of the workload's keys to be single objects.
+// Configures the nodes of up to a sixth of the runs to store all workload keys that share a prefix
+// in one Paxos log (docs/SINGLE_OBJECTS.md).
 void DrawSingleObjects(RandomStream& random, Scenario* scenario);
 // Draws the limit on the items of a bundle, and whether one node is too old for bundles. It gives
 // some runs of whole nodes long pipelines.

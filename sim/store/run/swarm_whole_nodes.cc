@@ -117,7 +117,9 @@ void DrawTls(RandomStream& random, Scenario* scenario) {
 
 void DrawSingleObjects(RandomStream& random, Scenario* scenario) {
   const WorldOptions& world = scenario->world;
-  // An old version prevents any declaration, and a small size limit leaves no room for many keys.
+  // The setting single_objects is turned off in two kinds of runs. A cluster cannot adopt it while
+  // a node runs an older version, and all keys of a prefix may not fit into one object if the run
+  // lowers the size limit of objects.
   const bool is_possible =
       world.old_data_format == 0 && world.shard.object_bytes_max >= ShardOptions().object_bytes_max;
   bool& declares = scenario->node.server.single_objects;

@@ -32,7 +32,8 @@ class Attested {
 
   // Returns the sequence number of the last readable record of the log, or 0 if there is none.
   storage::Sequence last() const { return last_; }
-  // Like last(), but also counts the records after damaged bytes, which a store can salvage.
+  // Returns the sequence number of the last record that recovery might salvage. Unlike last(), this
+  // includes the records that follow damaged bytes.
   storage::Sequence LastSalvageable() const;
   // Returns the highest incarnation (start count of the node) in any commit group header.
   Incarnation incarnation() const { return incarnation_; }

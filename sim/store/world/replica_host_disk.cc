@@ -152,8 +152,9 @@ void ReplicaHost::LoseFile(uint32_t which, bool old) {
     old = false;
   }
   disk_.LoseFile(lost, old);
-  // An old state of the log's last file can look like a log that ended there. A node cannot
-  // detect that by itself, so such a file is removed instead.
+  // A node cannot tell an old copy of its newest log file from the current one if the log still
+  // reaches the end that the file `memory` records. In that case the fault deletes the log file
+  // instead, which the node can detect.
   if (old && log_ended_there && WhatIsAttested().LastSalvageable() >= named)
     disk_.LoseFile(lost, false);
   if (log_ended_there) FollowNewLog();

@@ -1,5 +1,5 @@
-// Decodes any bytes as the record of a cluster's declared objects. Whatever declarations are
-// accepted, every key must belong to an object that they use.
+// Decodes arbitrary bytes as a cluster's stored single_objects setting. If they are valid, checks
+// that the setting maps no key to an object that it reports as unused.
 #include <optional>
 #include <string_view>
 
