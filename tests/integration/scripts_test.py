@@ -17,7 +17,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 
 from live import resp  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
-from timeouts import TIMEOUT  # noqa: E402
+from timeouts import BUSY_PEERS, TIMEOUT  # noqa: E402
 
 # Reads, and writes what depends on it: two of them that overlap would give the same number twice.
 NEXT = """local n = tonumber(redis.call('GET', KEYS[1]) or '0') + 1
@@ -32,7 +32,7 @@ class Scripts(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory(prefix="scripts-")
         self.addCleanup(folder.cleanup)
-        self.nodes = RealNodes(self.binary, folder.name)
+        self.nodes = RealNodes(self.binary, folder.name, settings=BUSY_PEERS)
         self.addCleanup(self.nodes.end)
         self.nodes.start(1, 2, 3)
         self.nodes.ask(1, ("SET", "warm", "up"))  # once all have met

@@ -15,11 +15,14 @@ import unittest
 
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path[:0] = [TESTS, os.path.join(os.path.dirname(TESTS), "tools")]
-from timeouts import TIMEOUT  # noqa: E402
+from timeouts import SLOWNESS, TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
 ROUNDS = 4
 SLOTS = 16384
+# With a sanitizer, the nodes need seconds to answer a thousand proposals. With the default timers they
+# would do little but resend (docs/OPERATIONS.md, "Overload").
+TIMERS = f'tombstone_lifetime: "{SLOWNESS}s" resend_after: "{60 * SLOWNESS}ms" settle_after: "{500 * SLOWNESS}ms"'
 
 
 class Tombstones(unittest.TestCase):
@@ -31,7 +34,7 @@ class Tombstones(unittest.TestCase):
         self.nodes = RealNodes(self.binary, folder.name, settings='store { segment_size: "1MiB" }')
         for number in self.nodes.numbers:
             with open(self.nodes.config(number), "r+", encoding="utf-8") as file:
-                text = file.read().replace("consensus {", 'consensus { tombstone_lifetime: "1s"')
+                text = file.read().replace("consensus {", "consensus { " + TIMERS)
                 file.seek(0)
                 file.write(text)
         self.addCleanup(self.nodes.end)

@@ -194,8 +194,14 @@ TEST_F(ServerTest, RepliesPastTheHardLimitCloseTheConnection) {
   Tcp::socket deaf(loop_.context());
   deaf.connect({boost::asio::ip::address_v4::loopback(), server_->port()});
   std::string commands;
-  for (int i = 0; i < 200; ++i) commands += "GET k\r\n";
+  constexpr size_t kGets = 200;
+  for (size_t i = 0; i < kGets; ++i) commands += "GET k\r\n";
+  // All commands have to start before the first reply, which pauses the connection.
+  backend_.hold = true;
   boost::asio::write(deaf, boost::asio::buffer(commands));
+  ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == kGets; }));
+  backend_.hold = false;
+  while (!backend_.held.empty()) backend_.Release(0);
   ASSERT_TRUE(RunUntil(loop_, [&] {
     return lines_.str().find("it does not read its replies") != std::string::npos;
   }));

@@ -43,6 +43,8 @@ OFFENDERS = [
 
 
 class SymbolsTest(unittest.TestCase):
+    maxDiff = None
+
     def library_of(self, name, program):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)

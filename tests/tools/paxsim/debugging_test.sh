@@ -6,9 +6,9 @@ shrink=(shrink steady --seed 1 --bug AcceptNotSynced --out "$file")
 
 expect ShrinkingEndsInTime 0 'not finished' "${shrink[@]}" --time 0s
 expect ABadTimeIsRefused 2 '--time: ' shrink "$file" --time soon
-# gdb delivers the signal at a fixed place.
+# gdb delivers the signal at a fixed place. LeakSanitizer cannot run under a debugger, and would change the exit code.
 rm "$file"
-gdb -batch -ex 'tbreak paxosstore::sim::Minimise' -ex run -ex 'signal SIGINT' -ex 'quit $_exitcode' \
+ASAN_OPTIONS=detect_leaks=0 gdb -batch -ex 'tbreak paxosstore::sim::Minimise' -ex run -ex 'signal SIGINT' -ex 'quit $_exitcode' \
   --args "${paxsim}_planted" "${shrink[@]}" >"$work/output" 2>&1
 [ $? = 130 ] && grep -q 'not finished' "$work/output"
 report CtrlCEndsShrinking $? "no exit code 130"
