@@ -6,6 +6,7 @@
 
 import os
 import pathlib
+import socket
 import subprocess
 import sys
 import tempfile
@@ -66,6 +67,21 @@ class Secret(unittest.TestCase):
             time.sleep(0.05)
         self.assertIn("CLUSTERDOWN", str(self.nodes.try_once(3, ("GET", "step"))))
         self.assertNotIn(OLD.strip(), self.nodes.log(3))
+
+    def test_a_stranger_cannot_flood_the_log_with_invalid_text(self):
+        self.write(OLD)
+        self.nodes.start(1, 2, 3)
+        self.nodes.ask(1, ("SET", "k", "v"))
+        # This is a valid frame with a Hello whose field `refusal` is the byte 0xff.
+        frame = bytes.fromhex("50535831 04000000 05000000 7d1df5f0 ca4dd027 12032a01 ff")
+        before = self.nodes.log(1).count("\n")
+        for _ in range(200):
+            with socket.create_connection(("127.0.0.1", self.nodes.node(1).peer_port), TIMEOUT) as stranger:
+                stranger.sendall(frame)
+                while stranger.recv(4096):
+                    pass
+        self.nodes.stop(1)
+        self.assertLess(self.nodes.log(1).count("\n") - before, 100, self.nodes.log(1)[-1000:])
 
     def test_nodes_beyond_loopback_need_one(self):
         config = pathlib.Path(self.nodes.config(1))
