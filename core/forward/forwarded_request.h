@@ -27,8 +27,11 @@ struct ForwardedRequest {
   FailureDetector::Service service() const {
     return writes ? FailureDetector::Service::kWrites : FailureDetector::Service::kReads;
   }
-  // Returns whether the request is a write that some attempt may have executed.
-  bool MayHaveActed() const { return writes && (maybe_done || in_doubt.any()); }
+  // Returns whether the request is a write that some attempt may have executed. A refusal clears
+  // the doubt about its attempt even if it arrives late, unless attempt numbers have been reused.
+  bool MayHaveActed() const {
+    return writes && (in_doubt.any() || (maybe_done && attempts >= kAttemptsMax));
+  }
   // Prepares to resend a write that was rejected because it is older than the object's record of
   // recent request ids. Marks the write as a first attempt (RequestId::first), which replicas
   // execute without that age check.
@@ -70,7 +73,7 @@ struct ForwardedRequest {
   // True if the request is a write without a client's request id, to which this node has assigned
   // one.
   bool named_here = false;
-  // True if an earlier attempt may have been executed: it timed out, lost its connection or its
+  // True if an attempt was given up without a refusal: it timed out, lost its connection or its
   // answer, or was answered with Outcome::kUnknown.
   bool maybe_done = false;
   // True once an attempt has failed. A replica's report that it is still working then no longer

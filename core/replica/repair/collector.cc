@@ -42,6 +42,22 @@ bool HasStateOfDefault(const Object& object, const Object& default_object) {
          !HasOpenRound(object) && !HasOpenRound(default_object);
 }
 
+// Returns whether a skip value is being proposed to a tombstone of `slot`, as far as this replica
+// can tell. An attempt that serves no client is assumed to be for a skip value.
+bool HasSkipsUnderWay(const EntryStore& store, const Objects& objects, uint32_t slot) {
+  bool found = false;
+  VisitSlot(store, slot, [&](const EntryStore::Summary& s) {
+    if (found || !s.tombstone || IsInternalObject(s.object)) return;
+    const Object* const object = objects.Peek(s.object);
+    if (object == nullptr) return;
+    const ValuePtr& pending = object->log().pending().actual().value;
+    const bool serves_client = object->HasBatch() || object->protocol.reading();
+    found =
+        (pending != nullptr && pending->skips()) || (object->log().attempting() && !serves_client);
+  });
+  return found;
+}
+
 }  // namespace
 
 void Collector::Start() { StepIn(core_->options.tombstone_lifetime / kLooksPerLifetime); }
@@ -132,9 +148,14 @@ void Collector::Schedule(uint32_t slot, Duration delay) {
 
 void Collector::OnChosen(Object& object) {
   if (!object.log().chosen_value()->skips()) return;
+  const auto plan = plans_.find(SlotOfObject(object.name));
   if (IsDefaultObject(object.name)) {
-    const auto plan = plans_.find(SlotOfObject(object.name));
-    if (plan == plans_.end() || !plan->second.proposed) return;
+    if (plan == plans_.end()) return;
+    // Without a summary, the next visit proposes this value to the tombstones instead of advancing
+    // the default object again.
+    std::optional<TombstoneSummary>& summary = plan->second.summary;
+    if (summary.has_value() && !summary->IsCoveredBy(object.log())) summary.reset();
+    if (!std::exchange(plan->second.proposed, false)) return;
     // Only the replica whose skip value was chosen for the default object proposes it to the slot's
     // tombstones at once. Competing proposals for every tombstone would keep the disks busy and
     // starve the clients.
@@ -142,6 +163,10 @@ void Collector::OnChosen(Object& object) {
     Schedule(plan->first, has_won ? Duration() : LifetimeIn(plan->first));
   } else {
     removable_[object.name] = object.log().chosen();
+    // All replicas need time to remove the record before the default object advances again.
+    const Duration pause = core_->options.tombstone_lifetime / 2;
+    if (plan != plans_.end() && plan->second.due < core_->Now() + pause)
+      Schedule(plan->first, pause);
   }
   StepIn(kCollectEvery);
 }
@@ -161,6 +186,12 @@ size_t Collector::Visit(uint32_t slot) {
   }
   if (!plan.summary.has_value() || plan.summary->IsCoveredBy(log))
     return VisitTombstones(slot, *default_object);
+  // A record can be removed only while it equals the default object. If that advanced now, the
+  // skips would have to be repeated, and on slow disks this could go on forever.
+  if (!log.attempting() && HasSkipsUnderWay(*core_->seam.store, *objects_, slot)) {
+    DECISION(default_object->name, "does not advance yet: tombstones are still being skipped");
+    return VisitTombstones(slot, *default_object);
+  }
   Schedule(slot, LifetimeIn(slot));
   plan.proposed = true;
   TombstoneSummary next = *plan.summary;

@@ -128,6 +128,16 @@ bool Evaluator::ReadsTooMuch(const Object& object) {
   return absl::IsResourceExhausted(object.decoded.elements.status());
 }
 
+Result Evaluator::Overtaken() {
+  return {Outcome::kRefused, {}, EntryId(), "the object has changed during this read, try again"};
+}
+
+bool Evaluator::RefuseIfOvertaken(const Object& object, OpPtr& op) {
+  if (op->pieces != Op::Pieces::kOne || op->first_read_at == object.log().chosen()) return false;
+  queue_->Finish(std::move(op), Overtaken());
+  return true;
+}
+
 Result Evaluator::TooMuchMade() {
   return {Outcome::kRefused,
           {},

@@ -47,6 +47,12 @@ class Evaluator {
   // model::kMadeBytesMax. The caller must then discard the object's in-memory state, which the
   // request has partly changed.
   static Result TooMuchMade();
+  // Returns the refusal of a long read that has to be repeated, but would then take effect after
+  // requests that arrived later.
+  static Result Overtaken();
+  // Refuses `op` and returns true if it repeats a long read, and the object has changed since.
+  // Later reads of the same client may have returned the older version already.
+  bool RefuseIfOvertaken(const Object& object, OpPtr& op);
   // Deduplicates retries by request id. If `op` already took effect, it gets its original answer.
   // If the object can no longer tell whether it did, it ends with Outcome::kExpired. In both cases
   // `op` is consumed and the result is true. Returns false if `op` has to be evaluated.

@@ -16,6 +16,9 @@ namespace {
 constexpr Duration kLookEvery = Milliseconds(100);
 // The other replicas leave an expired key to the preferred replica for this long.
 constexpr uint32_t kPreferredTimeoutSeconds = 3;
+// Overdue keys are still left to their preferred replica while it removes the oldest one at least
+// this often. A slower replica needs help, because its keys hide all others from the checks.
+constexpr Duration kProgressTimeout = Seconds(1);
 // One check loads at most this many bytes of objects, because nothing is evicted before the turn
 // ends.
 constexpr uint64_t kLoadedBytesMax = 16 << 20;
@@ -38,18 +41,17 @@ void Expiry::RemoveExpired() {
   const int64_t now_ms = members_->wall_clock.TimeOrNone();
   if (now_ms == model::kNoTime || stopped_ || PLANTED_BUG(kExpiredOnlyIfAsked)) return;
   const auto now_s = static_cast<uint32_t>(std::clamp<int64_t>(now_ms / 1000, 0, UINT32_MAX));
+  UpdateProgress(now_s);
+  if (core_->failed) return;
   struct Due {
     std::string name;
     bool ours;
   };
   std::vector<Due> due;
-  const ShardContext& seam = core_->seam;
-  seam.store->VisitExpired(
+  core_->seam.store->VisitExpired(
       now_s, core_->options.expire_objects, [&](std::string_view name, uint32_t first_s) {
         if (members_->groups.Of(name) == nullptr) return;
-        const bool preferred = members_->Preferred(name) == seam.self;
-        due.push_back(
-            {std::string(name), preferred || now_s - first_s >= kPreferredTimeoutSeconds});
+        due.push_back({std::string(name), ShouldRemove(name, now_s - first_s)});
       });
   const uint64_t bytes_max =
       objects_->resident().bytes() + core_->options.CappedBytes(kLoadedBytesMax);
@@ -59,6 +61,28 @@ void Expiry::RemoveExpired() {
     if (object == nullptr) return;
     if (object->Idle() && !object->log().recovering()) Inspect(*object, ours, now_s);
   }
+}
+
+void Expiry::UpdateProgress(uint32_t now_s) {
+  for (auto& [node, progress] : progress_) {
+    const std::optional<std::string> name = std::exchange(progress.oldest, std::nullopt);
+    const Object* const object = name.has_value() ? objects_->Get(*name) : nullptr;
+    if (object == nullptr || HasExpired(*object, now_s) || object->log().HoldsPendingValue())
+      continue;
+    const ValuePtr& newest = object->log().chosen_value();
+    if (newest == nullptr || newest->id.proposer != node) continue;
+    DECISION(*name, "leaves overdue keys to node {}, which has just removed its oldest one", node);
+    progress.awaited_until = core_->Now() + kProgressTimeout;
+  }
+}
+
+bool Expiry::ShouldRemove(std::string_view object, uint32_t age_s) {
+  const NodeId preferred = members_->Preferred(object);
+  if (preferred == core_->seam.self) return true;
+  if (age_s < kPreferredTimeoutSeconds) return false;
+  Progress& progress = progress_[preferred];
+  if (!progress.oldest.has_value()) progress.oldest = object;
+  return core_->TimeOfTurn() >= progress.awaited_until;
 }
 
 void Expiry::Inspect(Object& object, bool ours, uint32_t now_s) {

@@ -140,10 +140,10 @@ void LongReads::Finish(Read& read) {
   Object* const object = objects_->Get(read.name);
   if (object == nullptr || object->log().chosen() != read.version || object->HasQueued() ||
       object->HasBatch() || !object->requests.reading.empty()) {
-    return queue_->Refuse(std::move(read.op), Outcome::kRefused,
-                          "the object has changed during this read, try again");
+    return queue_->Finish(std::move(read.op), Evaluator::Overtaken());
   }
   read.op->pieces = Op::Pieces::kOne;
+  read.op->first_read_at = read.version;
   std::vector<OpPtr> again;
   again.push_back(std::move(read.op));
   queue_->PutBack(*object, std::move(again));

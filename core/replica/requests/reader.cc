@@ -96,6 +96,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     }
     // Another attempt of the same request may have been decided in the meantime.
     if (evaluator_->AnswerRepeated(object, *op)) continue;
+    if (evaluator_->RefuseIfOvertaken(object, *op)) continue;
     if ((*op)->too_large == Op::TooLarge::kReading) {
       (*op)->too_large = Op::TooLarge::kOnNewestState;
       put_back(op);

@@ -53,9 +53,9 @@ bool MayHaveWonBeforeRemoval(const Object& object, const Batch& batch) {
   return newest != nullptr && *newest > batch.id;
 }
 
-bool IsWatch(const OpPtr& op) {
-  return !op->writes && std::ranges::any_of(op->request.commands, model::IsLookAt);
-}
+// Returns whether the request is a WATCH. Op::writes cannot tell, because it is also set for a
+// WATCH that has to remove an expired key.
+bool IsWatch(const OpPtr& op) { return std::ranges::any_of(op->request.commands, model::IsLookAt); }
 
 }  // namespace
 
@@ -75,9 +75,9 @@ void Writer::StartNext(Object& object) {
       one ? 1 : std::min<size_t>(object.requests.queued.size(), core_->options.batch_commands_max);
   auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), GoesAlone);
   // WATCH returns the number of its entry, so it has to see the state at the end of that entry.
-  if (!PLANTED_BUG(kWrittenBehindWatch)) {
-    last = std::find_if(std::find_if(begin, last, IsWatch), last, Writes);
-  }
+  const auto watch = std::find_if(begin, last, IsWatch);
+  if (watch != last && !PLANTED_BUG(kWrittenBehindWatch))
+    last = std::find_if(watch + 1, last, Writes);
   const bool writes = std::any_of(begin, last, Writes);
   if (writes && fairness_->Yields(object)) {
     SOMETIMES(kYielded);
@@ -116,6 +116,7 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
          batch.made <= model::kObjectBytesMax && object.decoded.elements.status().ok();
        ++op) {
     if (evaluator_->AnswerRepeated(object, *op)) continue;
+    if (evaluator_->RefuseIfOvertaken(object, *op)) continue;
     changed |= AddToBatch(object, batch, std::move(*op));
   }
   queue_->PutBack(object, {std::make_move_iterator(op), std::make_move_iterator(ops.end())});

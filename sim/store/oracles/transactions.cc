@@ -36,4 +36,13 @@ std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& opera
          ", then " + ToString(exec);
 }
 
+std::optional<std::string> FindWriteBehindWatch(const Request& request,
+                                                const std::vector<model::Reply>& replies) {
+  const auto write = std::ranges::find_if(request.commands, &model::Command::MayWrite);
+  const bool was_aborted = replies.empty();
+  if (write == request.commands.end() || was_aborted) return std::nullopt;
+  return "the version that WATCH returns includes a later write: " +
+         std::string(write->spec->name) + " on " + request.object;
+}
+
 }  // namespace paxosstore::sim

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "core/messages/request.h"
 #include "sim/store/history/history.h"
 
 namespace paxosstore::sim {
@@ -30,6 +31,12 @@ std::optional<std::string> FindMissedChange(const Operation& watch, const Operat
 // by itself.
 std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& operations,
                                              const Operation& watch, const Operation& exec);
+
+// Checks `request`, which is proposed with `replies` behind a WATCH in the same log entry. It must
+// not write, because the WATCH returns the version of that entry, and EXEC looks only for later
+// versions. Describes the violation, or returns nullopt.
+std::optional<std::string> FindWriteBehindWatch(const Request& request,
+                                                const std::vector<model::Reply>& replies);
 
 }  // namespace paxosstore::sim
 

@@ -8,6 +8,7 @@
 #include "core/base/status_macros.h"
 #include "core/forward/shard_directory.h"
 #include "sim/store/oracles/backlog_limit.h"
+#include "sim/store/oracles/transactions.h"
 #include "sim/store/shadow/store_shadow.h"
 #include "sim/store/world/counters.h"
 #include "storage/log/format_negotiation.h"
@@ -391,6 +392,10 @@ void ReplicaHost::OnEvaluating(std::string_view object, const model::ObjectState
 
 void ReplicaHost::OnProposing(const Value& value, const Request& request,
                               const std::vector<model::Reply>& replies) {
+  if (context_.commands->requests.HasWatch(request.object, value)) {
+    if (const auto wrong = FindWriteBehindWatch(request, replies))
+      context_.judge->Fail(kWatchIsolatesName, *wrong);
+  }
   context_.commands->requests.OnProposing(value, request, replies, context_.queue->now());
 }
 

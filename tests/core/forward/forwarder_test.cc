@@ -71,6 +71,21 @@ TEST_F(ForwarderTest, WhatAllRefuseIsRefused) {
   EXPECT_EQ(answer_->outcome, Outcome::kRefused);
 }
 
+TEST_F(ForwarderTest, AWriteIsRefusedOnlyIfItsSlowAttemptIsRefusedToo) {
+  const Result too_large{Outcome::kRefused, {}, {}, "too large", /*for_good=*/true};
+  for (const bool slow_one_answers : {false, true}) {
+    Start();
+    Ask({"INCR", "k"});
+    const Question slow = Next();
+    while (network_.asked.empty()) Run(Milliseconds(1));
+    network_.Answer(Next(), too_large);
+    EXPECT_FALSE(answer_.has_value());
+    if (slow_one_answers) network_.Answer(slow, too_large);
+    Run(Seconds(1));
+    EXPECT_EQ(answer_.value().outcome, slow_one_answers ? Outcome::kRefused : Outcome::kUnknown);
+  }
+}
+
 TEST_F(ForwarderTest, RequestsUnderOneNameDoNotOverlap) {
   Ask({"INCR", "k"});
   const Question first = Next();

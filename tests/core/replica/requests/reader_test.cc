@@ -186,6 +186,39 @@ TEST(Reader, ALongReadIsRepeatedOnlyIfNoLaterReadHasBegun) {
   }
 }
 
+TEST(Reader, ARepeatedLongReadSeesNoNewerVersionThanALaterRead) {
+  // The newer version arrives during the second quorum read, or while the removal of the expired
+  // key is proposed.
+  for (const bool is_proposed : {false, true}) {
+    SCOPED_TRACE(is_proposed);
+    ShardOptions options;
+    options.read_elements_max = 4;
+    ServingReplica replica(options);
+    replica.AskAndExchange("HSET long f1 1 f2 1 f3 1 f4 1 f5 1 f6 1 f7 1 f8 1");
+    replica.HearHealthyOthers();
+    replica.AskAndExchange("SET {long}t v PX 10");
+    replica.Run(Milliseconds(10));
+    const std::string& first = replica.Ask(
+        "EVAL_RO "
+        "redis.pcall('HVALS','long');redis.call('GET','{long}t');return(redis.call('TYPE','long')) "
+        "1 long");
+    const std::string& second = replica.Ask("TYPE long");
+    replica.Run(Microseconds(1));
+    ASSERT_TRUE(replica.DeliverSent());
+    replica.Run(Milliseconds(1));
+    if (is_proposed) replica.DeliverSent();
+    replica.Run(Milliseconds(1));
+    ASSERT_EQ(replica.objects.Get("long")->HasBatch(), is_proposed);
+    ASSERT_EQ(second, "hash");
+    ASSERT_EQ(first, "");
+    replica.network.TakeAll();
+    replica.ChooseElsewhere("long", 3, "a string");
+    replica.Run(Milliseconds(200));
+    replica.Exchange();
+    EXPECT_EQ(first, "refused");
+  }
+}
+
 TEST(Reader, ALargeValueIsNotReadAsOftenAsItIsNamed) {
   ServingReplica replica;
   replica.HearHealthyOthers();

@@ -9,10 +9,12 @@ namespace {
 // All keys belong to the object `t`.
 class WatchingClient {
  public:
-  WatchingClient(ServingReplica* replica, std::string key)
+  // The WATCH also names the key `also`, if that is not empty.
+  WatchingClient(ServingReplica* replica, std::string key, const std::string& also = "")
       : replica_(replica), key_(std::move(key)) {
-    replica_->requests.Submit({"t", {model::LookAt(key_)}, {}},
-                              [this](Result seen) { seen_ = std::move(seen); });
+    Request watch{"t", {model::LookAt(key_)}, {}};
+    if (!also.empty()) watch.commands.push_back(model::LookAt(also));
+    replica_->requests.Submit(std::move(watch), [this](Result seen) { seen_ = std::move(seen); });
   }
 
   // Whether the transaction is done. REQUIRES: the WATCH is answered.
@@ -84,7 +86,23 @@ TEST(Watching, OfTheWritesThatArriveWithItOnlyTheLaterOnesCount) {
   }
 }
 
-// What a node passes on always has a name.
+TEST(Watching, SeesALaterWriteAlthoughItHasToRemoveAnExpiredKey) {
+  ServingReplica replica;
+  replica.HearHealthyOthers();
+  replica.AskAndExchange("HSET {t}hash n 1");
+  replica.AskAndExchange("SET {t}lock v PX 500");
+  replica.Run(Seconds(1));
+  replica.HearHealthyOthers();
+  WatchingClient client(&replica, "{t}hash", /*also=*/"{t}lock");
+  const std::string& read = replica.Ask("HGET {t}hash n");
+  replica.Run(Microseconds(100));
+  replica.Ask("HSET {t}hash n 2");
+  replica.Exchange();
+  ASSERT_EQ(read, "\"1\"");
+  EXPECT_FALSE(client.Exec());
+}
+
+// A forwarded request always has an id.
 TEST(Watching, ANamedTransactionThatFailsDisturbsNoOther) {
   ServingReplica replica;
   WatchingClient late(&replica, "t");

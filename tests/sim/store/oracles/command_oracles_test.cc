@@ -4,6 +4,7 @@
 #include "sim/store/oracles/request_log.h"
 #include "sim/store/oracles/size_limit.h"
 #include "sim/store/oracles/store_time.h"
+#include "sim/store/oracles/transactions.h"
 #include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {
@@ -79,6 +80,23 @@ TEST_F(SizeLimitTest, ARefusalNeedsALargeStateDuringTheRequest) {
   EXPECT_FALSE(judge.failed());
   Append()(too_large);
   EXPECT_TRUE(judge.failed());
+}
+
+TEST(WatchIsolates, OnlyReadsAndAbortedTransactionsMayFollowAWatchInItsEntry) {
+  const Request watch{"k", {model::LookAt("k")}, {}}, read{"k", {MakeCommand("GET k")}, {}},
+      write{"k", {MakeCommand("SET k v")}, {}};
+  const std::vector replies{model::Reply::Null()};
+  RequestLog log({"k"});
+  Value value, other;
+  other.id.number = 2;
+  log.OnProposing(value, write, replies, Instant());
+  EXPECT_FALSE(log.HasWatch("k", value));
+  log.OnProposing(value, watch, replies, Instant());
+  EXPECT_TRUE(log.HasWatch("k", value));
+  EXPECT_FALSE(log.HasWatch("k", other));
+  EXPECT_NE(FindWriteBehindWatch(write, replies), std::nullopt);
+  EXPECT_EQ(FindWriteBehindWatch(write, {}), std::nullopt);
+  EXPECT_EQ(FindWriteBehindWatch(read, replies), std::nullopt);
 }
 
 TEST(RequestLog, TellsThePlaceAndTheTimeOfARequestWithoutNameOrAnswer) {

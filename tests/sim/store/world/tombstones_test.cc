@@ -1,6 +1,7 @@
 // Tombstones are removed, and each danger of that has a script.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -74,6 +75,26 @@ TEST(Tombstones, OfDeletedAndExpiredKeysLeaveOnlyTheDefaultObject) {
   cluster.AwaitServing(n1);
   EXPECT_EQ(cluster.StatsOf(n1).stored_objects, 1u);
   EXPECT_TRUE(cluster.Converges());
+}
+
+TEST(ExpiryBacklog, IsLeftToEachPreferredReplicaUntilItStops) {
+  constexpr uint64_t kKeys = 1500;
+  WorldOptions options = Cluster::Options(3, /*repair=*/false);
+  options.shard.expire_objects = 20;
+  options.disk.sync_latency.base = Milliseconds(2);
+  Cluster cluster(options, 1);
+  cluster.RunFor(Milliseconds(200));
+  for (uint64_t i = 0; i < kKeys; ++i) cluster.Begin(n1, "SET k" + std::to_string(i) + " v EX 2");
+  const auto keys = [&] { return cluster.HostOf(n1, "k").shard()->live_keys(); };
+  cluster.RunFor(Seconds(7));
+  const uint64_t overdue = keys(), proposals = cluster.stats().entries_proposed;
+  cluster.RunFor(Seconds(2));
+  ASSERT_GT(keys(), 100u);
+  EXPECT_GT(overdue - keys(), 100u);
+  // The replicas compete for a key only until they have seen its preferred replica make progress.
+  EXPECT_LT(cluster.stats().entries_proposed - proposals, (overdue - keys()) * 3 / 2);
+  cluster.Crash(n3);
+  EXPECT_TRUE(cluster.RunUntil([&] { return keys() == 0; }, Seconds(15)));
 }
 
 TEST(Tombstones, ANewKeyStillNeedsNoPrepare) {
@@ -158,6 +179,44 @@ TEST(Tombstones, ARestoredDiskBringsNoKeyBackAndTrustsNoDefaultObject) {
   EXPECT_TRUE(cluster.Converges());
   EXPECT_EQ(cluster.Ask(n3, "GET k"), cluster.Ask(n3, "GET never"));
   EXPECT_TRUE(cluster.Removes("k", {n1, n2, n3}));
+}
+
+TEST(Tombstones, AreRemovedAlthoughARoundTakesLongerThanTheirLifetime) {
+  constexpr int kKeys = 96, kBurst = 32;
+  std::vector<std::string> keys;
+  for (int number = 0; keys.size() < kKeys; ++number) {
+    std::string name = "n" + std::to_string(number);
+    if (SlotOfObject(name) == 0) keys.push_back(std::move(name));
+  }
+  for (const int64_t sync_ms : {2, 5, 10, 20, 40}) {
+    SCOPED_TRACE(sync_ms);
+    WorldOptions options = Cluster::Options(3, /*repair=*/true);
+    options.shard.tombstone_lifetime = Milliseconds(20);
+    options.disk.sync_latency.base = Milliseconds(sync_ms);
+    options.store.group_bytes_max = 128;  // Each record needs its own sync.
+    Cluster cluster(options, 1);
+    cluster.AwaitServing(n1);
+    const auto submit = [&](NodeId node, const std::string& key, const std::string& command) {
+      Request request;
+      request.object = key;
+      request.commands.push_back(MakeCommand(command));
+      cluster.host(node, ShardId()).Submit(request, [](const Result&) {});
+    };
+    for (const std::string& key : keys) ASSERT_EQ(cluster.Ask(n1, "SET " + key + " v"), "OK");
+    // After a burst of deletions, new tombstones keep the default object advancing.
+    for (int i = 0; i < kKeys; ++i) {
+      submit(NodeId(1 + i % 3), keys[i], "DEL " + keys[i]);
+      if (i >= kBurst) cluster.RunFor(Milliseconds(sync_ms) * 10);
+    }
+    const auto has_record = [&](const std::string& key) {
+      return !cluster.host(n1, ShardId()).replica().Load(key).value().unrecorded;
+    };
+    // A few records may remain, because another replica can advance the default object while this
+    // one is still writing them.
+    EXPECT_LE(std::count_if(keys.begin(), keys.begin() + kBurst, has_record), kBurst / 4);
+    cluster.RunFor(Milliseconds(sync_ms) * kKeys * 20);
+    EXPECT_EQ(std::ranges::count_if(keys, has_record), 0);
+  }
 }
 
 TEST(Tombstones, InTheSlotOfTheConfigurationDoNotKeepMembersFromChanging) {
