@@ -34,7 +34,8 @@ These differences from Redis concern several commands:
 - **`PUBLISH`, `SPUBLISH` and `PUBSUB` count the subscribers of all nodes**, as if the cluster were one Redis server
   ([details](OPERATIONS.md#counts-of-subscribers)).
 - **`WATCH`** on a collection, or on a key without a tag, takes any write to its object for a change. A string or missing
-  key with a tag is compared by its value: a change that was undone is not seen. A
+  key with a tag is compared by its value: a change that was undone is not seen, even if the client has read the value in between.
+  If that matters, use a script, or also watch a counter that each writer increments. A
   [declared object](SINGLE_OBJECTS.md#what-it-costs) watches most collections exactly.
 - **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work
   at every node and never expire. A scan ends, and returns each element that is there all the time exactly once. A number
