@@ -27,8 +27,9 @@ struct ForwardedRequest {
   FailureDetector::Service service() const {
     return writes ? FailureDetector::Service::kWrites : FailureDetector::Service::kReads;
   }
-  // Returns whether the request is a write that some attempt may have executed. A refusal clears
-  // the doubt about its attempt even if it arrives late, unless attempt numbers have been reused.
+  // Returns whether the request is a write that some replica may have executed. That is ruled out
+  // once every copy that was sent has been refused, even after its timeout. From kAttemptsMax
+  // copies on, their numbers repeat, so a late refusal no longer identifies its copy.
   bool MayHaveActed() const {
     return writes && (in_doubt.any() || (maybe_done && attempts >= kAttemptsMax));
   }
@@ -73,8 +74,8 @@ struct ForwardedRequest {
   // True if the request is a write without a client's request id, to which this node has assigned
   // one.
   bool named_here = false;
-  // True if an attempt was given up without a refusal: it timed out, lost its connection or its
-  // answer, or was answered with Outcome::kUnknown.
+  // True if this node has stopped waiting for a replica without learning whether it executed the
+  // request: after a timeout, a broken connection, a lost answer, or the answer Outcome::kUnknown.
   bool maybe_done = false;
   // True once an attempt has failed. A replica's report that it is still working then no longer
   // extends the request's timeout, because the request might otherwise be retried forever.

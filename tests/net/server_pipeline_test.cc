@@ -196,7 +196,8 @@ TEST_F(ServerTest, RepliesPastTheHardLimitCloseTheConnection) {
   std::string commands;
   constexpr size_t kGets = 200;
   for (size_t i = 0; i < kGets; ++i) commands += "GET k\r\n";
-  // All commands have to start before the first reply, which pauses the connection.
+  // The replies are held back until all commands have started. Otherwise the server could stop
+  // taking commands after the first large reply, and would never reach its hard limit on output.
   backend_.hold = true;
   boost::asio::write(deaf, boost::asio::buffer(commands));
   ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == kGets; }));

@@ -30,7 +30,8 @@ struct OpState {
   // ShardOptions::read_elements_max. kSeveral: it did, so it runs in several steps between other
   // requests. kOne: in one go, without that limit.
   enum class Pieces : uint8_t { kIfLong, kSeveral, kOne } pieces = Pieces::kIfLong;
-  // For Pieces::kOne, the version of the object on which the read was first evaluated.
+  // If this is a large read that could not finish on a snapshot and is being retried, this is the
+  // version of the object in that snapshot. The retry must read the same version.
   EntryId first_read_at;
   // The progress of a write that exceeded a size limit on the local state. Such a write may fit the
   // newest state, or another replica may have executed it already, so it is not refused at once.

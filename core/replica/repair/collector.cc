@@ -42,8 +42,8 @@ bool HasStateOfDefault(const Object& object, const Object& default_object) {
          !HasOpenRound(object) && !HasOpenRound(default_object);
 }
 
-// Returns whether a skip value is being proposed to a tombstone of `slot`, as far as this replica
-// can tell. An attempt that serves no client is assumed to be for a skip value.
+// Returns whether this replica knows of an unfinished Paxos round that makes a deleted key's record
+// in `slot` removable. Its own rounds on such records count unless they serve a client.
 bool HasSkipsUnderWay(const EntryStore& store, const Objects& objects, uint32_t slot) {
   bool found = false;
   VisitSlot(store, slot, [&](const EntryStore::Summary& s) {
@@ -151,8 +151,9 @@ void Collector::OnChosen(Object& object) {
   const auto plan = plans_.find(SlotOfObject(object.name));
   if (IsDefaultObject(object.name)) {
     if (plan == plans_.end()) return;
-    // Without a summary, the next visit proposes this value to the tombstones instead of advancing
-    // the default object again.
+    // A new garbage collection cycle has begun in this slot. If it does not cover all deleted keys
+    // that this replica had planned to collect, the plan is dropped. The replica then helps to
+    // finish this cycle before it starts another.
     std::optional<TombstoneSummary>& summary = plan->second.summary;
     if (summary.has_value() && !summary->IsCoveredBy(object.log())) summary.reset();
     if (!std::exchange(plan->second.proposed, false)) return;
@@ -163,7 +164,8 @@ void Collector::OnChosen(Object& object) {
     Schedule(plan->first, has_won ? Duration() : LifetimeIn(plan->first));
   } else {
     removable_[object.name] = object.log().chosen();
-    // All replicas need time to remove the record before the default object advances again.
+    // The slot's next garbage collection cycle is postponed, so that all replicas have time to
+    // remove this deleted key's record. A new cycle would make the record unremovable again.
     const Duration pause = core_->options.tombstone_lifetime / 2;
     if (plan != plans_.end() && plan->second.due < core_->Now() + pause)
       Schedule(plan->first, pause);
@@ -186,8 +188,8 @@ size_t Collector::Visit(uint32_t slot) {
   }
   if (!plan.summary.has_value() || plan.summary->IsCoveredBy(log))
     return VisitTombstones(slot, *default_object);
-  // A record can be removed only while it equals the default object. If that advanced now, the
-  // skips would have to be repeated, and on slow disks this could go on forever.
+  // A new garbage collection cycle must wait for the Paxos rounds of the previous one, because it
+  // would invalidate them. On slow disks, no record of a deleted key would then ever be removed.
   if (!log.attempting() && HasSkipsUnderWay(*core_->seam.store, *objects_, slot)) {
     DECISION(default_object->name, "does not advance yet: tombstones are still being skipped");
     return VisitTombstones(slot, *default_object);

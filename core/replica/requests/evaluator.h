@@ -47,11 +47,12 @@ class Evaluator {
   // model::kMadeBytesMax. The caller must then discard the object's in-memory state, which the
   // request has partly changed.
   static Result TooMuchMade();
-  // Returns the refusal of a long read that has to be repeated, but would then take effect after
-  // requests that arrived later.
+  // Returns the error for a large read that could not finish on its snapshot, and cannot be retried
+  // because it might then see newer data than a request that the client sent after it.
   static Result Overtaken();
-  // Refuses `op` and returns true if it repeats a long read, and the object has changed since.
-  // Later reads of the same client may have returned the older version already.
+  // If `op` is the retry of a large read, and the object has changed since the first try, refuses
+  // `op` and returns true. Reads that the client sent later may have returned the older data
+  // already.
   bool RefuseIfOvertaken(const Object& object, OpPtr& op);
   // Deduplicates retries by request id. If `op` already took effect, it gets its original answer.
   // If the object can no longer tell whether it did, it ends with Outcome::kExpired. In both cases

@@ -16,8 +16,9 @@ namespace {
 constexpr Duration kLookEvery = Milliseconds(100);
 // The other replicas leave an expired key to the preferred replica for this long.
 constexpr uint32_t kPreferredTimeoutSeconds = 3;
-// Overdue keys are still left to their preferred replica while it removes the oldest one at least
-// this often. A slower replica needs help, because its keys hide all others from the checks.
+// A replica with a backlog of expired keys must remove the oldest one at least this often, or the
+// other replicas remove them too. Each replica examines only the keys that expired first, so one
+// slow replica would otherwise delay the removal of all later keys.
 constexpr Duration kProgressTimeout = Seconds(1);
 // One check loads at most this many bytes of objects, because nothing is evicted before the turn
 // ends.

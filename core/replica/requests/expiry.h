@@ -26,17 +26,20 @@ class Expiry {
   void Stop() { stopped_ = true; }
 
  private:
-  // What is known about another replica that is late in removing the keys for which it is
-  // preferred.
+  // Each expired key is assigned to one replica for removal. This struct tracks whether another
+  // replica is still working through its overdue keys, which expired at least three seconds ago.
   struct Progress {
-    // The object with that replica's oldest overdue key at the last check, if there was one.
+    // The name of the object that held the longest-expired overdue key of the tracked replica at
+    // the last periodic check; nullopt if there was none.
     std::optional<std::string> oldest;
-    // That replica has recently removed such a key, so its keys are left to it until this time.
+    // Until this time, the local replica does not remove the tracked replica's expired keys,
+    // because that replica has recently removed one itself.
     Instant awaited_until;
   };
 
   void RemoveExpired();
-  // Records which replicas have removed their oldest overdue key since the last check.
+  // Gives each other replica more time to remove its expired keys, if it has removed the oldest one
+  // since the last periodic check. `now_s` is the Unix time in seconds.
   void UpdateProgress(uint32_t now_s);
   // Returns whether this replica should remove the keys of `object`, the first of which expired
   // `age_s` seconds ago. It also sets Progress::oldest, so call it in the order of expiry.

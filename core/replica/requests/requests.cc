@@ -251,9 +251,9 @@ void Requests::TakeOver(Object& object, Batch started, std::vector<OpPtr> queued
   } else {
     queue.PutBack(object, std::move(started.ops));
   }
-  // A log entry may have been chosen while these writes were queued at the row. They are checked
-  // for duplicates now, because the deduplication window may no longer cover them when their turn
-  // comes.
+  // The object's log may have advanced while these writes were waiting. They are checked for
+  // duplicates now, because the object remembers only recent request ids, and may have forgotten
+  // the relevant ones by the time the writes run.
   if (!object.HasBatch()) evaluator_.KeepQueueCurrent(object);
   if (core_->failed) return;
   OnActivity(object);

@@ -76,7 +76,8 @@ bool RequestLog::HasWatch(std::string_view name, const Value& value) {
   const auto proposal = object->undecided.find(value.id);
   return proposal != object->undecided.end() &&
          std::ranges::any_of(proposal->second, [](const Proposed& request) {
-           return std::ranges::any_of(request.commands, model::IsLookAt);
+           static const model::CommandSpec* const kWatch = model::LookAt("").spec;
+           return std::ranges::count(request.commands, kWatch, &model::Command::spec) > 0;
          });
 }
 

@@ -32,9 +32,9 @@ std::optional<std::string> FindMissedChange(const Operation& watch, const Operat
 std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& operations,
                                              const Operation& watch, const Operation& exec);
 
-// Checks `request`, which is proposed with `replies` behind a WATCH in the same log entry. It must
-// not write, because the WATCH returns the version of that entry, and EXEC looks only for later
-// versions. Describes the violation, or returns nullopt.
+// Checks that `request`, which follows a WATCH in the same log entry, does not write. EXEC could
+// miss such a write, because it looks for changes in later entries. `replies` are the results of
+// `request`, and are empty for an aborted transaction. Describes the violation, or returns nullopt.
 std::optional<std::string> FindWriteBehindWatch(const Request& request,
                                                 const std::vector<model::Reply>& replies);
 

@@ -163,18 +163,20 @@ TEST(Reader, ALongReadOfABusyObjectMayMeetAnExpiredKey) {
   EXPECT_EQ(read.replies.at(1), model::Reply::Null());
 }
 
+void AddEightFieldsAndAnExpiredKey(ServingReplica& replica) {
+  replica.AskAndExchange("HSET long f1 1 f2 1 f3 1 f4 1 f5 1 f6 1 f7 1 f8 1");
+  replica.HearHealthyOthers();
+  replica.AskAndExchange("SET {long}t v PX 10");
+  replica.Run(Milliseconds(10));
+}
+
 // The script reads an expired key that it has not declared. The long read notices that only at its
 // end, and has to be repeated as an ordinary request. That must not put it behind a later read.
 TEST(Reader, ALongReadIsRepeatedOnlyIfNoLaterReadHasBegun) {
   for (const bool later_read : {false, true}) {
     SCOPED_TRACE(later_read);
-    ShardOptions options;
-    options.read_elements_max = 4;
-    ServingReplica replica(options);
-    replica.AskAndExchange("HSET long f1 1 f2 1 f3 1 f4 1 f5 1 f6 1 f7 1 f8 1");
-    replica.HearHealthyOthers();
-    replica.AskAndExchange("SET {long}t v PX 10");
-    replica.Run(Milliseconds(10));
+    ServingReplica replica({.read_elements_max = 4});
+    AddEightFieldsAndAnExpiredKey(replica);
     const std::string& first = replica.Ask(
         "EVAL_RO redis.call('HVALS','long');return(redis.call('GET','{long}t')) 1 long");
     replica.Run(Microseconds(1));
@@ -187,17 +189,12 @@ TEST(Reader, ALongReadIsRepeatedOnlyIfNoLaterReadHasBegun) {
 }
 
 TEST(Reader, ARepeatedLongReadSeesNoNewerVersionThanALaterRead) {
-  // The newer version arrives during the second quorum read, or while the removal of the expired
-  // key is proposed.
+  // Another replica changes the object while the large read is being retried: either while the
+  // retry waits for a read quorum, or while it proposes to remove the expired key that it found.
   for (const bool is_proposed : {false, true}) {
     SCOPED_TRACE(is_proposed);
-    ShardOptions options;
-    options.read_elements_max = 4;
-    ServingReplica replica(options);
-    replica.AskAndExchange("HSET long f1 1 f2 1 f3 1 f4 1 f5 1 f6 1 f7 1 f8 1");
-    replica.HearHealthyOthers();
-    replica.AskAndExchange("SET {long}t v PX 10");
-    replica.Run(Milliseconds(10));
+    ServingReplica replica({.read_elements_max = 4});
+    AddEightFieldsAndAnExpiredKey(replica);
     const std::string& first = replica.Ask(
         "EVAL_RO "
         "redis.pcall('HVALS','long');redis.call('GET','{long}t');return(redis.call('TYPE','long')) "

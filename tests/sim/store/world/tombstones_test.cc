@@ -91,7 +91,7 @@ TEST(ExpiryBacklog, IsLeftToEachPreferredReplicaUntilItStops) {
   cluster.RunFor(Seconds(2));
   ASSERT_GT(keys(), 100u);
   EXPECT_GT(overdue - keys(), 100u);
-  // The replicas compete for a key only until they have seen its preferred replica make progress.
+  // Most expired keys must be removed by a single proposal, without competition between replicas.
   EXPECT_LT(cluster.stats().entries_proposed - proposals, (overdue - keys()) * 3 / 2);
   cluster.Crash(n3);
   EXPECT_TRUE(cluster.RunUntil([&] { return keys() == 0; }, Seconds(15)));
@@ -196,23 +196,18 @@ TEST(Tombstones, AreRemovedAlthoughARoundTakesLongerThanTheirLifetime) {
     options.store.group_bytes_max = 128;  // Each record needs its own sync.
     Cluster cluster(options, 1);
     cluster.AwaitServing(n1);
-    const auto submit = [&](NodeId node, const std::string& key, const std::string& command) {
-      Request request;
-      request.object = key;
-      request.commands.push_back(MakeCommand(command));
-      cluster.host(node, ShardId()).Submit(request, [](const Result&) {});
-    };
     for (const std::string& key : keys) ASSERT_EQ(cluster.Ask(n1, "SET " + key + " v"), "OK");
-    // After a burst of deletions, new tombstones keep the default object advancing.
+    // The first kBurst keys are deleted at once. The others follow one by one, so that new garbage
+    // collection cycles keep starting.
     for (int i = 0; i < kKeys; ++i) {
-      submit(NodeId(1 + i % 3), keys[i], "DEL " + keys[i]);
+      cluster.Begin(NodeId(1 + i % 3), "DEL " + keys[i]);
       if (i >= kBurst) cluster.RunFor(Milliseconds(sync_ms) * 10);
     }
     const auto has_record = [&](const std::string& key) {
       return !cluster.host(n1, ShardId()).replica().Load(key).value().unrecorded;
     };
-    // A few records may remain, because another replica can advance the default object while this
-    // one is still writing them.
+    // Most records of the first deletions must be removed while deletions still continue, and all
+    // records must be removed afterwards.
     EXPECT_LE(std::count_if(keys.begin(), keys.begin() + kBurst, has_record), kBurst / 4);
     cluster.RunFor(Milliseconds(sync_ms) * kKeys * 20);
     EXPECT_EQ(std::ranges::count_if(keys, has_record), 0);
