@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(paxosstore VERSION 1.0.0 LANGUAGES C CXX)
+project(paxosstore VERSION 1.1.0 LANGUAGES C CXX)
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(Defaults)       # language standard, output directories, linker

@@ -24,7 +24,7 @@ namespace paxosstore {
 inline constexpr uint32_t kFrameMagic = 0x31585350;
 // The newest and the oldest protocol version that this build supports. The handshake finds the
 // newest one that both ends know, and each frame names the version in which it is written.
-inline constexpr uint16_t kProtocolVersion = 8;
+inline constexpr uint16_t kProtocolVersion = 9;
 inline constexpr uint16_t kOldestProtocolVersion = 4;
 // The first protocol version that can bundle many read queries or replies into one message.
 inline constexpr uint16_t kProtocolOfBundles = 5;

@@ -26,7 +26,7 @@ namespace paxosstore::storage {
 //
 // This program reads and writes every format from kOldestDataFormat on, and an empty folder begins
 // with that one. storage/FORMAT.md, "A newer format", lists what each later format adds.
-inline constexpr uint32_t kDataFormat = 14;
+inline constexpr uint32_t kDataFormat = 15;
 inline constexpr uint32_t kOldestDataFormat = 12;
 
 // `bytes` is the beginning of file `name`. FailedPrecondition, with the file and both versions, if

@@ -64,7 +64,7 @@ class OldFolders(unittest.TestCase):
         sound = identity.read_text("utf-8")
         for named, why in ((", format 11", "has data format 11, and the oldest supported format is 12"),
                            ("", "has data format 3, and the oldest supported format is 12"),
-                           (", format 15", "has data format 15, and the newest supported format is 14")):
+                           (", format 16", "has data format 16, and the newest supported format is 15")):
             identity.write_text(re.sub(r", format \d+", named, sound), "utf-8")
             self.assertIn(why, self.refused_by_node())
             self.assertIn(why, self.refused(2, self.paxosctl, "export", "--allow-minority", self.data))
@@ -86,8 +86,8 @@ class OldFolders(unittest.TestCase):
         said = subprocess.run([self.paxosstored, "--version"], capture_output=True, text=True, check=True).stdout
         name, version = said.splitlines()[0].split(" ", 1)
         self.assertEqual(name, "paxosstored")
-        self.assertRegex(version, r"\(commit .+, data format 14\)$")
-        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 8$")
+        self.assertRegex(version, r"\(commit .+, data format 15\)$")
+        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 9$")
         self.assertIn(f" paxosstored {version}: node 1 ", self.nodes.log(1))
         self.assertIn(f"paxosstore_version:{version}\r\n", self.nodes.ask(1, ("INFO", "server"))[0])
 

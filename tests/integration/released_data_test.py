@@ -112,6 +112,8 @@ class ReleasedData(unittest.TestCase):
         self.assertEqual(ask(nodes, 2, ["RPOPLPUSH jobs:l jobs:other", "SELECT 1", "RPOPLPUSH l other"]), ["c", "OK", "c"])
 
     def test_this_minor_version_has_its_files(self):
+        if f"## {version()} (not released yet)" in (DATA.parent.parent / "CHANGELOG.md").read_text():
+            self.skipTest("the formats of this version may still change")
         self.assertIn(re.sub(r"\d+$", "0", version()), [release.name for release, _ in releases()])
 
     def test_data_directories_are_served(self):

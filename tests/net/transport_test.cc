@@ -355,11 +355,11 @@ TEST_F(TransportTest, AnotherProtocolVersionIsLoggedHereAndToldToTheOtherSide) {
   TestNode a(&loop_, 1), b(&loop_, 2);
   Connect(a, b);
   std::string hello(kFrameHeaderBytes, '\0');
-  SealFrame(hello, 0, 9);
+  SealFrame(hello, 0, 99);
   const std::string answer = Answer(loop_, a.network->port(), hello);
-  EXPECT_TRUE(a.Logged("frame at offset 0: protocol version 9, this node speaks 4"))
+  EXPECT_TRUE(a.Logged("frame at offset 0: protocol version 99, this node speaks 4"))
       << a.lines.str();
-  EXPECT_NE(answer.find("protocol version 9, this node speaks 4"), std::string::npos);
+  EXPECT_NE(answer.find("protocol version 99, this node speaks 4"), std::string::npos);
 }
 
 TEST_F(TransportTest, DamagedBytesEndTheirConnectionAndNothingElse) {

@@ -106,8 +106,8 @@ TEST(FrameTest, ErrorsSayWhatAndWhere) {
             "error: frame at offset 23: checksum mismatch");
   EXPECT_EQ(ReadAll("GET / HTTP/1.1\r\nHost: x\r\n").back(),
             "error: frame at offset 0: bad magic, this is not a frame");
-  EXPECT_EQ(ReadAll(FrameOf("x", 9)).back(),
-            "error: frame at offset 0: protocol version 9, this node speaks 4 to 8");
+  EXPECT_EQ(ReadAll(FrameOf("x", 10)).back(),
+            "error: frame at offset 0: protocol version 10, this node speaks 4 to 9");
 }
 
 TEST(FrameTest, ErrorIsForEver) {
