@@ -67,6 +67,7 @@ void Shard::Impl::OnMembers() {
 void Shard::Impl::TakePart() {
   if (!members.groups.alone()) core.seam.store->SetHooks(StoreHooks());
   if (!members.generations->announced) rejoining_.Begin();
+  if (!members.groups.alone()) elements.FindMissing();
   anti_entropy_.Start();
   heartbeats_.Start();
   requests.expiry.Start();
@@ -163,7 +164,13 @@ ShardStats Shard::Impl::stats() const {
   stats.stored_objects = counts.objects;
   stats.tombstones = counts.tombstones;
   stats.objects_recovering = counts.recovering;
-  if (stats.objects_recovering == 0) stats.recovering.clear();
+  std::erase_if(stats.recovering, [this](const std::string& name) {
+    const auto stored = core.seam.store->SummaryOf(name);
+    return !stored.has_value() || !stored->recovering;
+  });
+  stats.lacking_elements = elements.copies.FirstNames();
+  stats.shards_restoring =
+      !members.generations->knows_all || counts.recovering > 0 || elements.IsRestoring() ? 1 : 0;
   stats.objects_behind += elements.CountLacking();
   stats.awaited = rejoining_.Awaited();
   const bool complete = members.generations->knows_all && anti_entropy_.found_little() &&

@@ -101,6 +101,8 @@ inline constexpr MetricField<ShardStats> kShardMetrics[] = {
     {&ShardStats::objects_behind, "objects_behind",
      "Objects that lack elements, or differed from another replica at the last comparison."},
     {&ShardStats::shards_held, "shards_held", "Shards in which this node votes."},
+    {&ShardStats::shards_restoring, "shards_restoring",
+     "Shards that have not restored all the data that this node may have lost."},
     {&ShardStats::shards_incomplete, "shards_incomplete",
      "Shards that may lack objects, or have not compared theirs since the start."},
     {&ShardStats::shards_stalled, "shards_stalled", "Shards whose disk does not keep up."},

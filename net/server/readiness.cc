@@ -1,5 +1,7 @@
 #include "net/server/readiness.h"
 
+#include <algorithm>
+
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 
@@ -18,6 +20,11 @@ std::optional<std::string> WhyNotReady(const ServerCore& core, const BackendSnap
   if (core.node.declarations.state == "reading")
     return "the node has not read the cluster's single_objects yet";
   if (snapshot.shards.shards_stalled > 0) return "the disk of the node does not keep up";
+  if (snapshot.shards.shards_restoring > 0) return "the node has not restored all its data yet";
+  // A node that was added to the cluster forgets with its disk that it holds any data.
+  if (!core.node.holders.changed() &&
+      std::ranges::count(core.node.placement->nodes(), core.node.self) == 0)
+    return "the node has not received its slot assignment yet";
   return std::nullopt;
 }
 

@@ -9,8 +9,9 @@
 
 namespace paxosstore::net {
 
-// Returns why the node cannot serve all keys, or nullopt if it can. The failure of a shard is not
-// among the reasons, because it stops the node at once. REQUIRES: the server has started.
+// Returns why the node cannot serve all keys or has lost data, or else nullopt. The failure of a
+// shard is not among the reasons, because it stops the node at once. REQUIRES: the server has
+// started.
 std::optional<std::string> WhyNotReady(const ServerCore& core, const BackendSnapshot& snapshot);
 
 }  // namespace paxosstore::net

@@ -27,6 +27,8 @@ void Add(const ShardStats& from, ShardStats& to) {
   to.disk_full = to.disk_full || from.disk_full;
   to.voters = std::min(to.voters, from.voters);
   to.recovering.insert(to.recovering.end(), from.recovering.begin(), from.recovering.end());
+  to.lacking_elements.insert(to.lacking_elements.end(), from.lacking_elements.begin(),
+                             from.lacking_elements.end());
   for (const NodeId node : from.awaited) {
     if (std::ranges::find(to.awaited, node) == to.awaited.end()) to.awaited.push_back(node);
   }
@@ -44,6 +46,7 @@ BackendSnapshot SnapshotOf(const ShardBackend::Slice& slice) {
   if (shard == nullptr) {
     snapshot.shards.voters = UINT32_MAX;
     snapshot.shards.shards_incomplete = lifecycle.route().NamesSelf() ? 1 : 0;
+    snapshot.shards.shards_restoring = snapshot.shards.shards_incomplete;
     return snapshot;
   }
   snapshot.live_keys = shard->live_keys();

@@ -12,6 +12,10 @@
 namespace paxosstore {
 
 struct ShardStats {
+  // Each list of objects below has at most this many names. It has the first ones in byte order, so
+  // that replicas which miss the same objects report the same names.
+  static constexpr size_t kNamesMax = 10;
+
 #define PAXOSSTORE_COUNTER(group, name, what) uint64_t name = 0;
 #include "core/replica/context/shard_counters.def"
 #undef PAXOSSTORE_COUNTER
@@ -22,9 +26,10 @@ struct ShardStats {
   // fewest. A peer counts if messages have recently arrived in both directions and it is not
   // restoring a lost disk.
   uint32_t voters = 0;
-  // The names of a few objects on which this replica may have forgotten votes, as last found by the
-  // background scan.
+  // The objects on which this replica may have forgotten votes, as found by the background scan.
   std::vector<std::string> recovering;
+  // The objects whose current elements this replica has to copy from another one.
+  std::vector<std::string> lacking_elements;
   // The nodes that have yet to acknowledge this replica's loss of data, before it can vote on the
   // affected objects again.
   std::vector<NodeId> awaited;

@@ -13,6 +13,8 @@ namespace {
 // examined at a time.
 constexpr Duration kRestLeast = Milliseconds(2);
 constexpr int kLookedAtOnce = 32;
+// FindMissing reads this many entries of the store's directory, which is in memory, at a time.
+constexpr size_t kSearchedAtOnce = 1024;
 
 }  // namespace
 
@@ -66,18 +68,44 @@ void ObjectElements::CopyNextSoon() {
       }));
 }
 
+// Returns whether the object is behind, for an object that OnTimer has not examined yet.
+bool ObjectElements::FollowsGap(const Object& object) const {
+  if (object.IsCopying() || object.engine.unapplied.empty()) return false;
+  const EntryId applied = core_->seam.engine->Applied(object.name);
+  const auto& [first, value] = object.engine.unapplied.front();
+  const bool rests_on_earlier = value->elements == Value::Elements::kChanged;
+  const EntryId from = rests_on_earlier ? applied : first.Previous();
+  return from.value() + object.engine.unapplied.size() < object.log().chosen().value();
+}
+
 uint64_t ObjectElements::CountLacking() const {
   if (PLANTED_BUG(kLackingElementsUncounted)) return 0;
-  // Also count the objects that are behind but that OnTimer has not examined yet.
-  const auto follows_gap = [this](const Object& object) {
-    if (object.IsCopying() || object.engine.unapplied.empty()) return false;
-    const EntryId applied = core_->seam.engine->Applied(object.name);
-    const auto& [first, value] = object.engine.unapplied.front();
-    const bool rests_on_earlier = value->elements == Value::Elements::kChanged;
-    const EntryId from = rests_on_earlier ? applied : first.Previous();
-    return from.value() + object.engine.unapplied.size() < object.log().chosen().value();
-  };
+  const auto follows_gap = [this](const Object& object) { return FollowsGap(object); };
   return copies.lacking() + static_cast<uint64_t>(std::ranges::count_if(unapplied_, follows_gap));
+}
+
+void ObjectElements::FindMissing(std::string after) {
+  size_t seen = 0;
+  core_->seam.store->Visit(std::string(after), kSearchedAtOnce, [&](const EntryStore::Summary& s) {
+    ++seen;
+    after = s.object;
+    // Any other kind of entry holds all elements itself.
+    if (s.elements != Value::Elements::kChanged) return;
+    if (core_->seam.engine->Applied(after) != EntryId() || members_->groups.Of(after) == nullptr)
+      return;
+    const Object* held = objects_->Peek(after);
+    if (held == nullptr || !held->IsCopying()) copies.Enqueue(after);
+  });
+  finds_missing_ = seen >= kSearchedAtOnce;
+  if (finds_missing_)
+    core_->seam.executor->After(kRestLeast, core_->Guarded([this, after] { FindMissing(after); }));
+}
+
+bool ObjectElements::IsRestoring() const {
+  return finds_missing_ || copies.LacksWholeObject() ||
+         std::ranges::any_of(unapplied_, [this](const Object& object) {
+           return !object.engine.has_data && FollowsGap(object);
+         });
 }
 
 void ObjectElements::ApplyAll() {

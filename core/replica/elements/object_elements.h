@@ -4,6 +4,7 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_ELEMENTS_OBJECT_ELEMENTS_H_
 #define PAXOSSTORE_CORE_REPLICA_ELEMENTS_OBJECT_ELEMENTS_H_
 
+#include <string>
 #include <string_view>
 
 #include "core/replica/elements/applier.h"
@@ -23,6 +24,7 @@ class ObjectElements final : public ObjectListener {
         donor(core, members, objects, &applier, &copier),
         comparer(core, members, objects, &applier, &copier),
         core_(core),
+        members_(members),
         objects_(objects) {}
 
   // Schedules the newly chosen entry to be applied to the storage engine soon, in one batch with
@@ -38,6 +40,12 @@ class ObjectElements final : public ObjectListener {
   // Returns the number of objects whose data in the storage engine is known to be behind, and has
   // to be copied from other replicas.
   uint64_t CountLacking() const;
+  // Queues a copy of each object after `after` whose elements are missing altogether. Call it at
+  // the start, because a restart may have interrupted the refill of a disk.
+  void FindMissing(std::string after = {});
+  // Returns whether the elements of some object may be missing altogether. Elements that are merely
+  // out of date do not count.
+  bool IsRestoring() const;
 
   // Checks that a timer runs while log entries wait to be applied to the storage engine, or while a
   // queued copy from other replicas could start. Also checks the invariants of the components.
@@ -50,14 +58,17 @@ class ObjectElements final : public ObjectListener {
   Comparer comparer;
 
  private:
+  bool FollowsGap(const Object& object) const;
   void OnTimer();
   void CopyNextSoon();
 
   ShardCore* core_;
+  const Members* members_;
   Objects* objects_;
   // The objects with chosen log entries that are not yet applied to the storage engine.
   ObjectList<ApplyTag> unapplied_;
   bool armed_ = false, copies_next_ = false;
+  bool finds_missing_ = false;
   Instant rested_at_;
 };
 

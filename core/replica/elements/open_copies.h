@@ -8,6 +8,7 @@
 #include <functional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "absl/container/btree_set.h"
 #include "core/base/check.h"
@@ -27,6 +28,7 @@ class OpenCopies {
     CHECK(!object.IsCopying());
     object.engine.copying.emplace(std::move(copying));
     waiting_.erase(object.name);
+    waiting_empty_.erase(object.name);
     ++count_;
     list_.push_back(object);
   }
@@ -42,15 +44,21 @@ class OpenCopies {
   // copies are running. REQUIRES: the object is not being copied.
   void Enqueue(const std::string& name) {
     waiting_.insert(name);
+    if (IsEmpty(name)) waiting_empty_.insert(name);
     if (HasNext()) may_go_on_();
   }
   bool HasNext() const { return HasRoom() && !waiting_.empty(); }
   std::string TakeNext() {
     CHECK(!waiting_.empty());
+    waiting_empty_.erase(*waiting_.begin());
     return std::move(waiting_.extract(waiting_.begin()).value());
   }
   // Returns the number of objects that are being copied from other replicas, or are queued for it.
   uint64_t lacking() const { return count_ + waiting_.size(); }
+  // Returns whether the storage engine has no version at all of one of those objects.
+  bool LacksWholeObject() const;
+  // Returns the names for ShardStats::lacking_elements.
+  std::vector<std::string> FirstNames() const;
   // Returns whether another background copy (one that no request waits for) may start.
   bool HasRoom() const { return count_ < core_->options.copies_max; }
   ObjectList<CopyTag>& list() { return list_; }
@@ -60,10 +68,14 @@ class OpenCopies {
   void CheckInvariants() const;
 
  private:
+  bool IsEmpty(const std::string& name) const;
+
   ShardCore* core_;
   std::function<void()> may_go_on_;
   ObjectList<CopyTag> list_;
   absl::btree_set<std::string> waiting_;
+  // The part of `waiting_` of which the storage engine had no version when it was queued.
+  absl::btree_set<std::string> waiting_empty_;
   uint32_t count_ = 0;
 };
 

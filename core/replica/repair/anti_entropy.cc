@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "core/base/buggify.h"
@@ -21,8 +22,6 @@ constexpr Duration kRestMax = Milliseconds(100);
 // Anti-entropy speeds up once this many objects differ, because writes in progress cannot explain
 // that many.
 constexpr uint32_t kMuch = 16;
-// The statistics name at most this many recovering objects, for diagnosis.
-constexpr ptrdiff_t kNamed = 5;
 // Anti-entropy yields to client requests after it has read, or sent repairs for, this many objects.
 constexpr size_t kReadAtOnce = 32;
 constexpr size_t kAnsweredAtOnce = 16;
@@ -41,6 +40,17 @@ size_t ObjectsOfHurriedStep(ShardCore& core) {
   if (PLANTED_BUG(kSlowedStepsStayLarge)) return most;
   return std::max(most / core.repair.Slowdown(core.Now()),
                   std::min(most, core.options.Capped(kReadAtOnce)));
+}
+
+// Merges `found` into ShardStats::recovering, and removes the objects that have been recovered.
+void NameRecovering(ShardCore& core, const std::vector<std::string>& found) {
+  std::set<std::string> names(found.begin(), found.end());
+  for (const std::string& name : core.stats.recovering) {
+    const auto stored = core.seam.store->SummaryOf(name);
+    if (stored.has_value() && stored->recovering) names.insert(name);
+  }
+  core.stats.recovering.assign(names.begin(), names.end());
+  core.stats.recovering.resize(std::min(names.size(), ShardStats::kNamesMax));
 }
 
 }  // namespace
@@ -202,11 +212,7 @@ void AntiEntropy::RepairPage(const Page& page) {
     if (object == nullptr) return;
     elements_->copier.Prepare(*object, /*wanted=*/false);
   }
-  if (!page.recovering.empty()) {
-    const auto first = page.recovering.begin();
-    core_->stats.recovering.assign(
-        first, first + std::min<ptrdiff_t>(kNamed, std::ssize(page.recovering)));
-  }
+  if (!page.recovering.empty()) NameRecovering(*core_, page.recovering);
   for (const std::string& name : page.recovering) {
     Object* object = core_->failed ? nullptr : objects_->Get(name);
     if (object == nullptr) return;
