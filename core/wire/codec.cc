@@ -69,6 +69,9 @@ void WriteCountUpdate(const CountUpdate& update, wire::CountUpdate& out) {
 std::optional<RelayMessage> RelayMessageOf(const wire::Packet& packet) {
   if (packet.has_count_update()) return CountUpdateOf(packet.count_update());
   if (packet.has_count_ack()) return CountAck{packet.count_ack()};
+  if (packet.has_health_query()) return HealthQuery{packet.health_query()};
+  if (packet.has_health_reply())
+    return HealthReply{packet.health_reply().id(), packet.health_reply().text()};
   if (packet.has_relay_ack())
     return RelayAck{packet.relay_ack().stream(), packet.relay_ack().upto()};
   if (!packet.has_relay_segment()) return std::nullopt;
@@ -232,6 +235,11 @@ void FrameWriter::AddRelay(const RelayMessage& message) {
     WriteCountUpdate(*update, *packet.mutable_count_update());
   } else if (const auto* ack = std::get_if<CountAck>(&message)) {
     packet.set_count_ack(ack->id);
+  } else if (const auto* query = std::get_if<HealthQuery>(&message)) {
+    packet.set_health_query(query->id);
+  } else if (const auto* reply = std::get_if<HealthReply>(&message)) {
+    packet.mutable_health_reply()->set_id(reply->id);
+    packet.mutable_health_reply()->set_text(reply->text);
   } else {
     packet.mutable_relay_ack()->set_stream(std::get<RelayAck>(message).stream);
     packet.mutable_relay_ack()->set_upto(std::get<RelayAck>(message).upto);

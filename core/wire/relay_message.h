@@ -1,4 +1,5 @@
-// The messages with which nodes relay pub/sub traffic (net/server/relay.h).
+// The messages with which nodes relay pub/sub traffic (net/server/relay.h), and ask for each
+// other's health (net/server/stop_check.h).
 //
 // Everything that is published at one process forms a stream of bytes. Each publication is one
 // record in it: the channel and then the message, both as PutBytes writes them. Offsets in the
@@ -17,6 +18,8 @@ namespace paxosstore {
 inline constexpr uint16_t kProtocolOfRelay = 6;
 // The first protocol version that has CountUpdate, CountAck and RelaySegment::shard_ends.
 inline constexpr uint16_t kProtocolOfCounts = 8;
+// The first protocol version that has HealthQuery and HealthReply.
+inline constexpr uint16_t kProtocolOfHealth = 9;
 
 // What SUBSCRIBE, PSUBSCRIBE and SSUBSCRIBE subscribe to. The numbers are sent between nodes.
 enum class SubscriptionKind : uint8_t { kChannel = 0, kPattern = 1, kShardChannel = 2 };
@@ -76,7 +79,22 @@ struct CountAck {
   friend bool operator==(const CountAck&, const CountAck&) = default;
 };
 
-using RelayMessage = std::variant<RelaySegment, RelayAck, CountUpdate, CountAck>;
+// Asks the receiver for a HealthReply with the same id.
+struct HealthQuery {
+  uint64_t id = 0;
+  friend bool operator==(const HealthQuery&, const HealthQuery&) = default;
+};
+
+struct HealthReply {
+  uint64_t id = 0;
+  // The sender's replies to CLUSTER MEMBERS and to INFO. The text is empty while the sender is
+  // starting or shutting down.
+  std::string text;
+  friend bool operator==(const HealthReply&, const HealthReply&) = default;
+};
+
+using RelayMessage =
+    std::variant<RelaySegment, RelayAck, CountUpdate, CountAck, HealthQuery, HealthReply>;
 
 }  // namespace paxosstore
 

@@ -79,11 +79,16 @@ absl::StatusOr<ClusterView> ClusterView::At(System& system, const std::string& a
 }
 
 absl::StatusOr<ClusterView> ClusterView::At(System& system, const NodeConfig::Node& node) {
-  ClusterView view;
-  ASSIGN_OR_RETURN(view.info,
+  ASSIGN_OR_RETURN(NodeInfo info,
                    NodeInfo::Ask(system, node.host, node.resp_port, {"CLUSTER", "MEMBERS"}));
+  ASSIGN_OR_RETURN(ClusterView view, Of(std::move(info)));
   if (node.id != NodeId() && node.id != view.self())
     return absl::UnavailableError("node " + ToString(view.self()) + " answers there");
+  return view;
+}
+
+absl::StatusOr<ClusterView> ClusterView::Of(NodeInfo info) {
+  ClusterView view{std::move(info), {}};
   const uint64_t shards = view.info.Number("shards");
   if (shards == 0) return absl::UnavailableError("its reply names no shards");
   for (uint64_t i = 0; i < shards; ++i) view.shards.push_back(ParseShard(view.info, i));
@@ -112,8 +117,8 @@ absl::StatusOr<Survey> Survey::From(System& system, const std::string& address) 
   return Survey(system, std::move(first));
 }
 
-Survey::Survey(System& system, ClusterView first)
-    : system_(&system), first_(std::move(first)), shards_(first_.shards) {
+Survey::Survey(System& system, ClusterView first, AskFn ask)
+    : system_(&system), ask_(std::move(ask)), first_(std::move(first)), shards_(first_.shards) {
   AskAgain();
 }
 
@@ -153,7 +158,7 @@ void Survey::AskNewMembers() {
 
 void Survey::Ask(NodeConfig::Node node) {
   absl::StatusOr<ClusterView> view = absl::UnavailableError("its address is unknown");
-  if (!node.host.empty()) view = ClusterView::At(*system_, node);
+  if (!node.host.empty()) view = ask_ ? ask_(node.id) : ClusterView::At(*system_, node);
   if (view.ok() && (view->cluster() != first_.cluster() || view->shards.size() != shards_.size())) {
     view = absl::UnavailableError("a node of another cluster answers there");
   }
@@ -205,8 +210,7 @@ std::map<NodeId, NodeConfig::Node> Survey::AskIdle() const {
   return idle;
 }
 
-NodeConfig WithCurrentMembers(System& system, NodeConfig config,
-                              std::map<NodeId, Holdings>* holdings, std::optional<Survey>* told) {
+NodeConfig WithCurrentMembers(System& system, NodeConfig config, std::optional<Survey>* told) {
   for (const NodeConfig::Node& node : config.nodes) {
     const absl::StatusOr<ClusterView> view = ClusterView::At(system, node);
     if (!view.ok() || view->cluster() != config.cluster) continue;
@@ -216,15 +220,6 @@ NodeConfig WithCurrentMembers(System& system, NodeConfig config,
       // The address in the file may be the only one that is reachable from this machine.
       const NodeConfig::Node* named = config.Find(id);
       members.push_back(survey[id].view.ok() || named == nullptr ? survey[id].node : *named);
-      for (size_t i = 0; holdings != nullptr && i < survey.shards().size(); ++i) {
-        if (!survey.shards()[i].Has(id)) continue;
-        Holdings& its = (*holdings)[id];
-        ++its.due;
-        for (const SlotGroup& group : survey.shards()[i].Groups()) {
-          if (group.Has(id)) its.replicas = std::min(its.replicas, group.nodes.size());
-        }
-        if (survey[id].view.ok() && !survey[id].view->shards[i].Has(id)) ++its.unknown;
-      }
     }
     config.nodes = std::move(members);
     if (told != nullptr) *told = survey;

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_NET_ADMIN_CLUSTER_VIEW_H_
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -43,6 +44,8 @@ struct ClusterView {
   // Asks `node` for its view of the cluster. Returns Unavailable if there is no answer, or if
   // `node.id` is not 0 and a different node answers.
   static absl::StatusOr<ClusterView> At(System& system, const NodeConfig::Node& node);
+  // Interprets a reply to CLUSTER MEMBERS. Returns Unavailable if it names no shards.
+  static absl::StatusOr<ClusterView> Of(NodeInfo info);
 
   NodeId self() const { return NodeId(static_cast<uint32_t>(info.Number("node_id"))); }
   std::string cluster() const { return info.Text("cluster_name"); }
@@ -67,7 +70,9 @@ class Survey {
   // Queries the node at `address`, the members that it knows, and the members that those know. The
   // errors are those of ClusterView::At. `system` must outlive the survey.
   static absl::StatusOr<Survey> From(System& system, const std::string& address);
-  Survey(System& system, ClusterView first);
+  // If `ask` is set, the survey calls it instead of connecting to the client port of a member.
+  using AskFn = std::function<absl::StatusOr<ClusterView>(NodeId)>;
+  Survey(System& system, ClusterView first, AskFn ask = nullptr);
   // Adds the node that reported `view` to the survey: queries it now and in every later AskAgain.
   void Include(const ClusterView& view);
   // Repeats the queries of all nodes, and also queries any newly discovered members.
@@ -93,26 +98,15 @@ class Survey {
   void AskNewMembers();
 
   System* system_;
+  AskFn ask_;
   ClusterView first_;
   std::vector<ShardView> shards_;
   std::map<NodeId, Asked> asked_;
 };
 
-// Summarizes the shards of which one node is a member.
-struct Holdings {
-  // The number of shards whose newest configuration lists the node as a member.
-  uint64_t due = 0;
-  // The number of shards that list the node as a member although the node's own answer does not.
-  uint64_t unknown = 0;
-  // The number of replicas in the smallest slot group that the node belongs to.
-  size_t replicas = SIZE_MAX;
-};
-
 // Returns `config` with its node list replaced by the cluster's current members and addresses, and
-// fills the optional outputs: `holdings` with each member's shard counts, and `told` with the
-// members' answers. If no listed node answers, returns `config` unchanged.
+// stores their answers in `told`. If no listed node answers, returns `config` unchanged.
 NodeConfig WithCurrentMembers(System& system, NodeConfig config,
-                              std::map<NodeId, Holdings>* holdings = nullptr,
                               std::optional<Survey>* told = nullptr);
 
 // Returns the node's address for clients, such as "10.0.0.1:7001".

@@ -3,6 +3,7 @@
 #include <bitset>
 
 #include "core/cluster/member_change.h"
+#include "core/cluster/members_object.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -50,6 +51,25 @@ GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all)
     }
   }
   return health;
+}
+
+std::optional<ObjectVoters> VotersOn(std::string_view object, const Survey& survey) {
+  // The objects that record the members are not placed by their slot.
+  if (object.starts_with(kMembersObjectPrefix)) return std::nullopt;
+  const uint32_t slot = SlotOfObject(object);
+  const size_t shard = slot % survey.shards().size();
+  const std::vector<SlotGroup> groups = survey.shards()[shard].Groups();
+  const SlotGroup* const group = FindGroup(groups, slot);
+  if (group == nullptr) return std::nullopt;
+  std::set<NodeId> voting;
+  for (const NodeId node : group->nodes) {
+    const absl::StatusOr<ClusterView>& view = survey[node].view;
+    if (!view.ok() || !view->shards[shard].voters.has_value()) continue;
+    if (const SlotGroup* const seen = FindGroup(*view->shards[shard].voters, slot))
+      voting.insert(seen->nodes.begin(), seen->nodes.end());
+  }
+  if (voting.empty()) return std::nullopt;
+  return ObjectVoters{*group, {voting.begin(), voting.end()}};
 }
 
 }  // namespace paxosstore::admin

@@ -6,7 +6,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
+#include <string_view>
 #include <vector>
 
 #include "net/admin/cluster_view.h"
@@ -29,6 +31,15 @@ struct GroupHealth {
 // `reach_all` lists the nodes that report a quorum for all slots; it is the fallback for nodes that
 // do not report their voting replicas, such as older versions.
 GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all);
+
+struct ObjectVoters {
+  SlotGroup group;
+  // The replicas of `group` that some node reports as connected and able to vote.
+  std::vector<NodeId> nodes;
+};
+
+// Returns the voters in the group of `object`, or nullopt if no node has reported them.
+std::optional<ObjectVoters> VotersOn(std::string_view object, const Survey& survey);
 
 }  // namespace paxosstore::admin
 

@@ -50,6 +50,10 @@ absl::StatusOr<std::string> AskNode(System& system, const std::string& host, uin
 absl::StatusOr<NodeInfo> NodeInfo::Ask(System& system, const std::string& host, uint16_t port,
                                        const std::vector<std::string>& words) {
   ASSIGN_OR_RETURN(const std::string text, AskNode(system, host, port, words));
+  return Parse(text);
+}
+
+NodeInfo NodeInfo::Parse(const std::string& text) {
   NodeInfo info;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {

@@ -35,6 +35,8 @@ class NodeInfo {
                                                     uint16_t port,
                                                     const std::vector<std::string>& words = {
                                                         "INFO"});
+  // Parses such a reply.
+  static NodeInfo Parse(const std::string& text);
 
   // Returns the value of `field`, or an empty string if the node did not report the field.
   std::string Text(const std::string& field) const;

@@ -5,8 +5,10 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
 #include "net/server/figures.h"
 #include "net/server/server_command.h"
+#include "net/server/status_text.h"
 #include "net/tls/node_tls.h"
 
 namespace paxosstore::net {
@@ -122,11 +124,12 @@ std::string ReplicationSection(const Source& from) {
       from.core.node.all.size(), from.snapshot.peers_up_min);
 }
 
-// Joins the names with spaces, and escapes them so that the result is a single line.
+// Joins the names with spaces. Spaces and unprintable bytes in a name are escaped as in C.
 std::string Names(const std::vector<std::string>& names) {
   std::string text;
   for (const std::string& name : names) {
-    text += (text.empty() ? "" : " ") + absl::CHexEscape({name.data(), name.size()});
+    text += (text.empty() ? "" : " ") +
+            absl::StrReplaceAll(absl::CHexEscape({name.data(), name.size()}), {{" ", "\\040"}});
   }
   return text;
 }
@@ -160,6 +163,7 @@ std::string ConsensusSection(const Source& from) {
       &text, "single_objects:%s\r\nsingle_objects_state:%s\r\nsingle_objects_awaits:%s\r\n",
       ToString(node.declarations.agreed), node.declarations.state,
       NodesText(node.declarations.awaited));
+  absl::StrAppendFormat(&text, "lacking_elements:%s\r\n", Names(s.lacking_elements));
   absl::StrAppendFormat(&text, "duplicate_nodes:%s\r\n", absl::StrJoin(node.twins, ","));
   for (const auto& [name, value] : numbers) absl::StrAppendFormat(&text, "%s:%u\r\n", name, value);
   return text + ShardLines(s, [](CounterGroup group) { return group != CounterGroup::kElements; });
@@ -259,7 +263,11 @@ bool Wanted(const Section& section, const std::vector<std::string>& asked) {
   return false;
 }
 
-std::string InfoText(const Source& from, const std::vector<std::string>& asked) {
+}  // namespace
+
+std::string InfoText(const ServerCore& core, const ServerFigures& server,
+                     const BackendSnapshot& snapshot, const std::vector<std::string>& asked) {
+  const Source from{core, server, snapshot};
   std::string text;
   for (const Section& section : kSections) {
     if (!Wanted(section, asked)) continue;
@@ -269,14 +277,12 @@ std::string InfoText(const Source& from, const std::vector<std::string>& asked) 
   return text;
 }
 
-}  // namespace
-
 OptionalReply Info(ServerCall& call) {
   std::vector<std::string> asked(call.argv.begin() + 1, call.argv.end());
   CollectFigures(call.core,
                  [answer = call.client.Defer(), core = &call.core, asked = std::move(asked)](
                      const ServerFigures& server, const BackendSnapshot& snapshot) mutable {
-                   std::move(answer)(Reply::Bulk(InfoText({*core, server, snapshot}, asked)));
+                   std::move(answer)(Reply::Bulk(InfoText(*core, server, snapshot, asked)));
                  });
   return std::nullopt;
 }

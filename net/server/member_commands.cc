@@ -9,6 +9,7 @@
 #include "absl/strings/str_format.h"
 #include "net/server/loops.h"
 #include "net/server/server_command.h"
+#include "net/server/status_text.h"
 
 namespace paxosstore::net {
 
@@ -84,7 +85,8 @@ std::vector<NodeId> InZoneOf(const Member& member, const NodeFacts& node) {
   return nodes;
 }
 
-// Formats the reply to CLUSTER MEMBERS as "name:value" lines, like INFO.
+}  // namespace
+
 std::string MembersText(const NodeFacts& node, const std::vector<Membership>& shards) {
   std::string text = absl::StrFormat("cluster_name:%s\r\nnode_id:%u\r\nshards:%u\r\n", node.cluster,
                                      node.self.value(), shards.size());
@@ -108,8 +110,6 @@ std::string MembersText(const NodeFacts& node, const std::vector<Membership>& sh
   }
   return text;
 }
-
-}  // namespace
 
 std::string NodesText(const std::vector<NodeId>& nodes) {
   std::string text;

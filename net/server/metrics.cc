@@ -10,6 +10,7 @@
 #include "absl/strings/str_split.h"
 #include "net/server/metrics_text.h"
 #include "net/server/readiness.h"
+#include "net/server/stop_check.h"
 
 namespace paxosstore::net {
 namespace {
@@ -20,6 +21,7 @@ constexpr Duration kListenAgainAfter = Milliseconds(100);
 // This port needs no password, so each request is charged to the LoginBudget as this many bytes.
 constexpr size_t kBytesOfExchange = 16 << 10;
 
+constexpr std::string_view kHttpPaths[] = {"/metrics", "/healthz", "/readyz", "/stopz"};
 constexpr char kHttpOk[] = "200 OK", kHttpUnavailable[] = "503 Service Unavailable";
 
 }  // namespace
@@ -58,11 +60,18 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
     const std::vector<std::string> words = absl::StrSplit(line, ' ');
     if (words.size() != 3 || (words[2] != "HTTP/1.0" && words[2] != "HTTP/1.1")) return Close();
     version_ = words[2];
-    const std::string& path = words[1];
-    if (words[0] != "GET" || (path != "/metrics" && path != "/healthz" && path != "/readyz"))
-      return Send("404 Not Found", "this port serves GET /metrics, /healthz and /readyz\n");
+    is_head_ = words[0] == "HEAD";
+    const std::string path = words[1].substr(0, words[1].find('?'));
+    if ((words[0] != "GET" && !is_head_) || std::ranges::count(kHttpPaths, path) == 0)
+      return Send("404 Not Found", "this port serves GET /metrics, /healthz, /readyz and /stopz\n");
     if (core_->backend == nullptr)
       return Send(path == "/healthz" ? kHttpOk : kHttpUnavailable, "the node is starting\n");
+    if (path == "/stopz") {
+      return core_->shared->relay->stop_check().Ask([weak = weak_from_this()](const auto& why_not) {
+        const auto self = weak.lock();
+        if (self != nullptr && !self->closed()) self->SendVerdict(why_not);
+      });
+    }
     // The figures come from all threads, so no page is served while one of them hangs.
     CollectFigures(*core_, [weak = weak_from_this(), path](const ServerFigures& figures,
                                                            const BackendSnapshot& snapshot) {
@@ -70,16 +79,19 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
       if (self == nullptr || self->closed()) return;
       if (path == "/metrics")
         return self->Send(kHttpOk, MetricsText(*self->core_, figures, snapshot));
-      const auto why = path == "/readyz" ? WhyNotReady(*self->core_, snapshot) : std::nullopt;
-      self->Send(why.has_value() ? kHttpUnavailable : kHttpOk, why.value_or("ok") + "\n");
+      self->SendVerdict(path == "/readyz" ? WhyNotReady(*self->core_, snapshot) : std::nullopt);
     });
+  }
+
+  void SendVerdict(const std::optional<std::string>& why_not) {
+    Send(why_not.has_value() ? kHttpUnavailable : kHttpOk, why_not.value_or("ok") + "\n");
   }
 
   void Send(const char* status, const std::string& body) {
     response_ = absl::StrFormat(
         "%s %s\r\nConnection: close\r\nContent-Type: text/plain; version=0.0.4; charset=utf-8\r\n"
         "Content-Length: %u\r\n\r\n%s",
-        version_, status, body.size(), body);
+        version_, status, body.size(), is_head_ ? "" : body);
     Write();
   }
 
@@ -99,6 +111,7 @@ class MetricsServer::Exchange : public std::enable_shared_from_this<Exchange> {
   std::array<char, 1024> chunk_;
   std::string request_;
   std::string version_;
+  bool is_head_ = false;
   // The part of the response that the connection has not accepted yet.
   std::string response_;
   std::unique_ptr<Stream> stream_;

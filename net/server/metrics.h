@@ -1,5 +1,5 @@
-// A small HTTP server on a separate port. It serves /metrics for Prometheus, and /healthz and
-// /readyz for service managers and load balancers.
+// A small HTTP server on a separate port. It serves /metrics for Prometheus, and /healthz,
+// /readyz and /stopz for service managers and load balancers.
 #ifndef PAXOSSTORE_NET_SERVER_METRICS_H_
 #define PAXOSSTORE_NET_SERVER_METRICS_H_
 

@@ -11,6 +11,7 @@
 #include "net/server/count_sync.h"
 #include "net/server/legacy_relay.h"
 #include "net/server/loops.h"
+#include "net/server/stop_check.h"
 #include "net/server/subscribers.h"
 #include "net/transport/tcp_network.h"
 
@@ -25,9 +26,14 @@ constexpr Duration kCheckOutboxEvery = Milliseconds(50);
 Relay::Relay(ServerCore* first)
     : core_(*first),
       outbox_(first->random->Next(Draw::kKnob) | 1),
-      counts_(std::make_unique<CountSync>(first, [this](NodeId node, const RelayMessage& message) {
-        network_->SendRelay(node, message);
-      })) {}
+      counts_(std::make_unique<CountSync>(first,
+                                          [this](NodeId node, const RelayMessage& message) {
+                                            network_->SendRelay(node, message);
+                                          })),
+      stop_check_(
+          std::make_unique<StopCheck>(first, [this](NodeId node, const RelayMessage& message) {
+            network_->SendRelay(node, message);
+          })) {}
 
 Relay::~Relay() {
   core_.executor->Cancel(timer_);
@@ -42,9 +48,16 @@ void Relay::Attach(TcpNetwork* network) {
     if (const auto* ack = std::get_if<CountAck>(&message)) return counts_->OnAck(node, *ack);
     if (const auto* update = std::get_if<CountUpdate>(&message))
       return counts_->OnUpdate(node, *update);
+    if (const auto* query = std::get_if<HealthQuery>(&message))
+      return stop_check_->OnQuery(node, *query);
+    if (const auto* reply = std::get_if<HealthReply>(&message))
+      return stop_check_->OnReply(node, *reply);
     OnSegment(node, std::get<RelaySegment>(message));
   };
-  const auto disconnected = [this](NodeId node) { counts_->OnDisconnected(node); };
+  const auto disconnected = [this](NodeId node) {
+    counts_->OnDisconnected(node);
+    stop_check_->OnDisconnected(node);
+  };
   network_->SetRelayHandlers({connected, received, disconnected});
   FollowNodes();
 }
@@ -98,6 +111,7 @@ void Relay::OnConnected(NodeId node, uint16_t protocol) {
   DECISION(kWholeNode, "relays to node {} over its {} port: it speaks protocol {}", node,
            peer.legacy == nullptr ? "peer" : "client", protocol);
   if (protocol >= kProtocolOfCounts) counts_->OnConnected(node);
+  stop_check_->OnConnected(node, protocol);
   outbox_.OnConnected(node, core_.clock->Now());
   ScheduleFlush();
 }

@@ -26,6 +26,7 @@ namespace paxosstore::net {
 
 class CountSync;
 class LegacyRelay;
+class StopCheck;
 class TcpNetwork;
 struct ServerCore;
 
@@ -63,6 +64,8 @@ class Relay {
   bool IsCaughtUp() const;
   // Returns the part of the relay that exchanges subscriber counts. Any loop may call this.
   CountSync& counts() { return *counts_; }
+  // Returns the part that answers /stopz, which shares the relay's connections.
+  StopCheck& stop_check() { return *stop_check_; }
 
  private:
   struct Peer {
@@ -92,6 +95,7 @@ class Relay {
   TcpNetwork* network_ = nullptr;
   Outbox outbox_;
   const std::unique_ptr<CountSync> counts_;
+  const std::unique_ptr<StopCheck> stop_check_;
   std::map<NodeId, Peer> peers_;
   std::vector<Waiter> waiters_;
   TimerId timer_;

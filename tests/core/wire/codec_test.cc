@@ -124,6 +124,8 @@ TEST(CodecTest, RelayMessagesSurviveTheTrip) {
       RelayAck{5, 6},
       CountAck{},
       CountAck{7},
+      HealthQuery{3},
+      HealthReply{3, "text"},
       CountUpdate{8, true, false},
       CountUpdate{9, false, true, {{SubscriptionKind::kShardChannel, "a", 2}}}};
   for (const RelayMessage& message : messages) {
