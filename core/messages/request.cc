@@ -26,7 +26,7 @@ bool MayWait(const Request& request) {
 
 void MoveAndRecycle(Request& from, Request& to) {
   // The binding stops compiling when Request gets another field.
-  auto& [object, commands, id, waiter, connection, unchanged, forward_id] = from;
+  auto& [object, commands, id, waiter, connection, unchanged, forward_id, restores] = from;
   to.object.swap(object);
   to.commands.swap(commands);
   to.id = id;
@@ -34,6 +34,7 @@ void MoveAndRecycle(Request& from, Request& to) {
   to.connection = connection;
   to.unchanged = std::move(unchanged);
   to.forward_id = forward_id;
+  to.restores = restores;
 }
 
 void ReleaseLargeBuffers(Request& request) {

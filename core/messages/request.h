@@ -76,6 +76,9 @@ struct Request {
   // The id that a forwarding node has given this request, the same in all attempts; 0 if there is
   // none. The node uses the id to fetch a large answer in several messages.
   uint64_t forward_id = 0;
+  // True if the request loads a part of a backup. It may then write model::kRestoreSizeFactor times
+  // as much as another request.
+  bool restores = false;
 };
 
 bool MayWrite(const Request& request);

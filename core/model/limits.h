@@ -14,6 +14,10 @@ namespace paxosstore::model {
 inline constexpr uint64_t kValueBytesMax = 10 << 20;
 // The maximum size in bytes of an object, which is a key, or all keys that share a {tag}.
 inline constexpr uint64_t kObjectBytesMax = 16 << 20;
+// The factor by which a request that loads a backup may exceed the size limit of an object. One
+// such request may have to write what took several before: an element, its index entry, the name
+// of its key, and the object's first key, which becomes an element when a second key arrives.
+inline constexpr uint64_t kRestoreSizeFactor = 4;
 // The maximum length of the name of a new object: its key, or its {tag}. Nodes send each other
 // hundreds of names in one message, and an engine may store the name with each element.
 inline constexpr uint64_t kObjectNameBytesMax = 16 << 10;

@@ -202,6 +202,7 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
   request.id = {ClientId(in.client()), in.sequence(), EntryId(in.since()), in.first(), in.token()};
   if (in.has_ticket()) out.ticket = {in.ticket().session(), in.ticket().serial()};
   request.waiter = in.waiter();
+  request.restores = in.restores();
   request.forward_id = in.forward_id();
   if (in.has_fetch()) out.fetch = {in.fetch().answer(), in.fetch().offset()};
   for (const wire::ForwardQuery::Command& words : in.commands()) {

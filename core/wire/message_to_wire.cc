@@ -212,6 +212,7 @@ struct BodyToWire {
       to.mutable_ticket()->set_serial(in.ticket->serial);
     }
     to.set_waiter(request.waiter);
+    to.set_restores(request.restores);
     for (const SeenKey& seen : request.unchanged) {
       wire::ForwardQuery::SeenKey& added = *to.add_unchanged();
       added.set_key(seen.key);

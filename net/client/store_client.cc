@@ -124,6 +124,8 @@ absl::Status StoreClient::Prepare() {
         return absl::UnavailableError(reply.text);
       if (reply.kind == Reply::Kind::kError) return absl::UnauthenticatedError(reply.text);
     }
+    if (options_.restores)
+      RETURN_IF_ERROR(Exchange(*wire_, {Words{"CLUSTER", "RESTORE"}}).status());
     if (database_ != 0) {
       ASSIGN_OR_RETURN(const Reply reply,
                        Exchange(*wire_, {Words{"SELECT", std::to_string(database_)}}));

@@ -47,6 +47,9 @@ struct StoreClientOptions {
   uint32_t attempts_max = 20;
   // The delay between two attempts of a command.
   Duration pause = Milliseconds(50);
+  // If true, each connection asks for the higher size limits of a restore (CLUSTER RESTORE). Where
+  // a node refuses that, the usual limits apply.
+  bool restores = false;
 };
 
 class StoreClient {

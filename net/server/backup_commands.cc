@@ -1,4 +1,4 @@
-// CLUSTER BACKUP and CLUSTER DUMP, which `paxosctl backup` sends to a node. Each object is dumped
+// The commands that `paxosctl backup` and `paxosctl restore` send to a node. Each object is dumped
 // by one linearizable read (core/model/object_dump.h).
 #include <memory>
 #include <utility>
@@ -112,6 +112,13 @@ OptionalReply ClusterDump(ServerCall& call) {
         std::move(answer)(DumpReply(backend, object, std::move(result)));
       });
   return std::nullopt;
+}
+
+// CLUSTER RESTORE. Scripts and appends can make values that are longer than a client's arguments
+// may be, so a connection needs higher limits to write them back.
+OptionalReply ClusterRestore(ServerCall& call) {
+  call.client.session().restores = true;
+  return Reply::Ok();
 }
 
 }  // namespace paxosstore::net

@@ -263,6 +263,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   if (turned_away_) return TurnAway();
   Request& request = core_->next_request;
   request.id = id;
+  request.restores = session_.restores;
   RunData(argv, request);
   ReleaseLargeBuffers(request);
 }

@@ -8,6 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/errors.h"
+#include "core/model/limits.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -51,7 +52,10 @@ bool MayRun(const ServerCore& core, const Session& session, const std::vector<st
 
 RequestLimits LimitsFor(const Session& session, const ServerOptions& options) {
   constexpr size_t kBeforePassword = 16 << 10;
-  const size_t bulk = session.user.empty() ? kBeforePassword : options.bulk_bytes_max;
+  constexpr size_t kRestored = model::kRestoreSizeFactor * model::kObjectBytesMax;
+  const size_t bulk = session.user.empty() ? kBeforePassword
+                      : session.restores   ? kRestored
+                                           : options.bulk_bytes_max;
   return {bulk, 2 * bulk};
 }
 
@@ -69,7 +73,10 @@ void WarnIfWithoutPassword(const ServerCore& core, const std::string& host) {
 }
 
 void SetUser(const ServerCore& core, Session& session, const std::string& name) {
-  if (name != session.user) session.request_id.reset();  // The id belongs to the previous user.
+  if (name != session.user) {  // The id and the raised limits belong to the previous user.
+    session.request_id.reset();
+    session.restores = false;
+  }
   session.user = name;
   session.account = core.shared->users->Find(name);
 }

@@ -110,10 +110,10 @@ OptionalReply Keys(ServerCall& call);
 OptionalReply RandomKey(ServerCall& call);
 OptionalReply Scan(ServerCall& call);
 OptionalReply HashScan(ServerCall& call);
-// The handlers of CLUSTER BACKUP and CLUSTER DUMP, which read objects for a backup
-// (backup_commands.cc).
+// The handlers of CLUSTER BACKUP, CLUSTER DUMP and CLUSTER RESTORE (backup_commands.cc).
 OptionalReply ClusterBackup(ServerCall& call);
 OptionalReply ClusterDump(ServerCall& call);
+OptionalReply ClusterRestore(ServerCall& call);
 // The handlers of the commands that set up, test and end a connection (connection_commands.cc).
 OptionalReply Ping(ServerCall& call);
 OptionalReply Echo(ServerCall& call);

@@ -96,6 +96,8 @@ constexpr ServerCommand kClusterCommands[] = {
      "Forces the recovery of keys that most nodes have lost, from the remaining copies; see "
      "paxosctl recover-keys.",
      ClusterRecover},
+    {"restore", 2, kAdmin, "cluster", "1.1.0",
+     "A step of `paxosctl restore`: raises the size limits of this connection.", ClusterRestore},
     {"shards", 2, kStale, "cluster", "7.0.0",
      "Which nodes hold which slots; a node may be in several shards.", ClusterShards},
     {"slots", 2, kStale, "cluster", "3.0.0",

@@ -47,6 +47,8 @@ struct Session {
   // EXEC; nullopt if none is set.
   std::optional<RequestId> request_id;
   size_t subscriptions = 0;  // number of subscribed channels and patterns
+  // True after CLUSTER RESTORE, which raises the size limits of the connection's requests.
+  bool restores = false;
   bool no_evict = false;
   bool no_touch = false;
   // If true, the connection reads no further command, and closes when all replies are sent.
@@ -67,7 +69,7 @@ struct Session {
     transaction = {};
     request_id.reset();
     subscriptions = 0;
-    no_evict = no_touch = false;
+    restores = no_evict = no_touch = false;
   }
 };
 

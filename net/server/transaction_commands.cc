@@ -176,6 +176,7 @@ OptionalReply Exec(ServerCall& call) {
   if (!object.has_value()) return CrossSlotError();
   Request request;
   request.object = *object;
+  request.restores = call.client.session().restores;
   for (const Transaction::Queued& queued : transaction.commands) {
     if (queued.data.has_value()) request.commands.push_back(*queued.data);
   }

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/cluster/declared_objects.h"
+#include "core/model/limits.h"
 #include "core/model/object_dump.h"
 #include "net/admin/backup_file.h"
 #include "tools/paxosctl/backup_flags.h"
@@ -47,7 +49,8 @@ struct BackupSummary {
   uint64_t objects = 0;
   uint64_t missing = 0;
   uint64_t checksum = 0;
-  std::set<uint32_t> databases;  // the databases other than 0 that have keys
+  bool has_long_argument = false;  // whether some argument is longer than a client's may be
+  std::set<uint32_t> databases;    // the databases other than 0 that have keys
 };
 
 absl::Status MalformedBatch(const BackupObject& object) {
@@ -61,7 +64,10 @@ absl::StatusOr<BackupSummary> VerifyBackup(System& system, const std::string& pa
     summary.checksum = reader.checksum();
     if (!object.has_value()) return summary;
     for (const std::string& batch : object->batches) {
-      if (!model::DecodeBatch(batch).has_value()) return MalformedBatch(*object);
+      const auto commands = model::DecodeBatch(batch);
+      if (!commands.has_value()) return MalformedBatch(*object);
+      for (const std::string& word : *commands | std::views::join)
+        summary.has_long_argument |= word.size() > model::kValueBytesMax;
     }
     const uint32_t database = DatabaseOfObject(object->name);
     if (database != 0 && !object->batches.empty()) summary.databases.insert(database);
@@ -80,6 +86,42 @@ absl::Status WriteTogether(StoreClient& store, const std::vector<StoreClient::Wo
   return absl::OkStatus();
 }
 
+// Divides a command that adds several elements into two. Returns any other command unchanged.
+std::vector<StoreClient::Words> HalvesOf(StoreClient::Words words) {
+  const bool has_pairs = words[0] == "HSET" || words[0] == "ZADD";
+  if (!has_pairs && words[0] != "RPUSH" && words[0] != "SADD") return {std::move(words)};
+  const ptrdiff_t width = has_pairs ? 2 : 1, elements = (std::ssize(words) - 2) / width;
+  if (elements < 2) return {std::move(words)};
+  const auto middle = words.begin() + 2 + elements / 2 * width;
+  StoreClient::Words first(words.begin(), middle);
+  words.erase(words.begin() + 2, middle);
+  return {std::move(first), std::move(words)};
+}
+
+// Writes the commands together, or in smaller parts if the store refuses them as too large. Even
+// short commands can write much: a sorted set's index repeats the names of neighbouring members.
+absl::Status WriteInParts(StoreClient& store, std::vector<StoreClient::Words> commands) {
+  const absl::Status written = WriteTogether(store, commands);
+  // After another status than Aborted, an earlier attempt may have taken effect.
+  if (!absl::IsAborted(written) || !absl::StartsWith(written.message(), "ERR not done"))
+    return written;
+  if (commands.size() == 1) commands = HalvesOf(std::move(commands[0]));
+  if (commands.size() == 1) return written;
+  const auto middle = commands.begin() + std::ssize(commands) / 2;
+  RETURN_IF_ERROR(WriteInParts(store, {commands.begin(), middle}));
+  return WriteInParts(store, {middle, commands.end()});
+}
+
+// A node that does not raise its limits would close the connection at a long argument.
+absl::Status CheckLimitsAreRaised(System& system, const StoreClientOptions& options) {
+  ASSIGN_OR_RETURN(const Reply reply, StoreClient(system, options).Do({"CLUSTER", "RESTORE"}));
+  if (reply.kind != Reply::Kind::kError) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      "the backup has a value or a name above 10 MiB, so it needs nodes of version 1.1 or later, "
+      "and a user with the role admin. Nothing was written. The node answered: " +
+      reply.text);
+}
+
 // Writes the keys of a declared prefix to a cluster in which they are several objects.
 absl::Status WriteByTag(StoreClient& store, const std::vector<StoreClient::Words>& commands) {
   std::map<std::string, std::vector<StoreClient::Words>> by_object;
@@ -88,7 +130,7 @@ absl::Status WriteByTag(StoreClient& store, const std::vector<StoreClient::Words
     if (const auto* error = std::get_if<Reply>(&parsed)) return absl::DataLossError(error->text);
     by_object[std::string(ObjectOfKey(std::get<model::Command>(parsed).Key(0)))].push_back(words);
   }
-  for (const auto& [object, its] : by_object) RETURN_IF_ERROR(WriteTogether(store, its));
+  for (const auto& [object, its] : by_object) RETURN_IF_ERROR(WriteInParts(store, its));
   return absl::OkStatus();
 }
 
@@ -114,9 +156,11 @@ absl::Status RestoreObject(StoreClient& store, const BackupObject& object) {
     auto commands = model::DecodeBatch(batch);
     if (!commands.has_value()) return MalformedBatch(object);
     if (PLANTED_BUG(kRestoreOmitsLastCommand) && commands->size() > 1) commands->pop_back();
+    if (PLANTED_BUG(kRestoreOmitsDeliveries))
+      std::erase_if(*commands, [](const auto& words) { return words[0] == "XCLAIM"; });
     DECISION(object.name, "restores the commands {} from a batch of {} bytes", *commands,
              batch.size());
-    absl::Status written = WriteTogether(store, *commands);
+    absl::Status written = WriteInParts(store, *commands);
     if (absl::StartsWith(written.message(), "CROSSSLOT")) written = WriteByTag(store, *commands);
     if (!written.ok()) return failed(std::string(written.message()));
   }
@@ -168,7 +212,9 @@ absl::Status RestoreAll(System& system, BackupReader& reader, const StoreClientO
 
 absl::StatusOr<int> Restore(System& system, const BackupFlags& flags) {
   ASSIGN_OR_RETURN(const BackupSummary summary, VerifyBackup(system, flags.file));
-  ASSIGN_OR_RETURN(const StoreClientOptions options, ClientOptionsFor(system, flags));
+  ASSIGN_OR_RETURN(StoreClientOptions options, ClientOptionsFor(system, flags));
+  options.restores = !PLANTED_BUG(kRestoreHasClientLimits);
+  if (summary.has_long_argument) RETURN_IF_ERROR(CheckLimitsAreRaised(system, options));
   ASSIGN_OR_RETURN(BackupReader reader, BackupReader::Open(system.files(), flags.file));
   RETURN_IF_ERROR(CheckDatabasesExist(system, options, summary.databases));
   RETURN_IF_ERROR(RestoreAll(system, reader, options));

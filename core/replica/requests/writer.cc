@@ -27,6 +27,12 @@ bool GoesAlone(const OpPtr& op) {
 
 bool Writes(const OpPtr& op) { return op->writes; }
 
+uint64_t EntryBytesMax(const ShardOptions& options, const Batch& batch) {
+  const bool restores =
+      std::ranges::all_of(batch.ops, [](const OpPtr& op) { return op->request.restores; });
+  return options.object_bytes_max * (restores ? model::kRestoreSizeFactor : 1);
+}
+
 // Returns whether the object's name is too long, either for a new object or when it is repeated for
 // each changed element. An existing object with a long name can still be changed and deleted.
 bool IsNameTooLong(const Object& object) {
@@ -201,7 +207,7 @@ void Writer::Propose(Object& object, Batch batch) {
     object.decoded.window.RememberProposal(object.log().chosen_value()->id);
   object.decoded.window.EvictLargeAnswers(batch.entry);
   ValuePtr value = MakeValue(object);
-  if (TooLarge(object, *value) || IsNameTooLong(object))
+  if (TooLarge(object, batch, *value) || IsNameTooLong(object))
     return RefuseTooLarge(object, std::move(batch));
   object.requests.too_large = false;
   DECISION(
@@ -248,13 +254,15 @@ ValuePtr Writer::MakeValue(Object& object) {
   return value;
 }
 
-// Returns whether `value` exceeds the size limit. A value that does not grow is always allowed,
-// because the limit may have been lowered.
-bool Writer::TooLarge(const Object& object, const Value& value) const {
-  const size_t bytes = value.payload.size() + value.effects.size();
+// Returns whether `value` exceeds the size limit. A value that does not grow is allowed, because
+// the limit may have been lowered. The large effects of a restore do not raise the next write's
+// limit.
+bool Writer::TooLarge(const Object& object, const Batch& batch, const Value& value) const {
+  const uint64_t bytes = value.payload.size() + value.effects.size();
   const ValuePtr& before = object.log().chosen_value();
-  const bool grows = before == nullptr || bytes > before->payload.size() + before->effects.size();
-  return bytes > core_->options.object_bytes_max && grows && !PLANTED_BUG(kObjectsGrowForEver);
+  const bool grows = before == nullptr || bytes > before->payload.size() + before->effects.size() ||
+                     value.effects.size() > model::kObjectBytesMax;
+  return bytes > EntryBytesMax(core_->options, batch) && grows && !PLANTED_BUG(kObjectsGrowForEver);
 }
 
 // Refuses a batch whose object would grow too large to send, which would crash its node. If the
@@ -264,7 +272,7 @@ void Writer::RefuseTooLarge(Object& object, Batch batch) {
   const std::string why = IsNameTooLong(object)
                               ? "the key, or its {tag}, is too long"
                               : "the key, or the keys that share its {tag}, would hold more than " +
-                                    std::to_string(core_->options.object_bytes_max) + " bytes";
+                                    std::to_string(EntryBytesMax(core_->options, batch)) + " bytes";
   object.requests.too_large = batch.ops.size() > 1;
   Refuse(object, std::move(batch), {Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
 }

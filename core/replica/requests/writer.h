@@ -43,7 +43,7 @@ class Writer {
   bool AddToBatch(Object& object, Batch& batch, OpPtr op);
   void Propose(Object& object, Batch batch);
   ValuePtr MakeValue(Object& object);
-  bool TooLarge(const Object& object, const Value& value) const;
+  bool TooLarge(const Object& object, const Batch& batch, const Value& value) const;
   void RefuseTooLarge(Object& object, Batch batch);
   void Refuse(Object& object, Batch batch, Result refusal);
   bool Won(Object& object, const Batch& batch);
