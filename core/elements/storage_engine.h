@@ -105,7 +105,8 @@ class StorageEngine {
   [[nodiscard]] virtual absl::StatusOr<bool> Get(std::string_view object, std::string_view name,
                                                  std::string* value) const = 0;
   // Returns a view of the object's current elements. Later changes of the object do not affect the
-  // view. It must not outlive the engine. REQUIRES: Applied(object) > 0.
+  // view. It must not outlive the engine. REQUIRES: Applied(object) > 0, or an import is in
+  // progress.
   virtual std::unique_ptr<ElementView> Snapshot(std::string_view object) const = 0;
 
   // --- copying an object to another replica, in chunks ("pieces")

@@ -175,7 +175,7 @@ void VisitStream(Keyspace& keys, const std::string& key, Emit& emit) {
   const StreamHead head = stream.head();
   const std::vector<std::string> groups = GroupsOf(stream);
   std::set<StreamId> placeholders = PendingWithoutEntry(stream, groups);
-  if (head.length == 0 && placeholders.empty()) placeholders.insert({0, 1});
+  if (!stream.First().has_value() && placeholders.empty()) placeholders.insert({0, 1});
   RebuildEntries(stream, key, placeholders, emit);
   for (const std::string& name : groups) RebuildGroup(stream, key, name, emit);
   // XTRIM is preferred, because Redis cannot reset the greatest id that XDEL has deleted.

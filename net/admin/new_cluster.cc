@@ -8,15 +8,24 @@
 #include "core/base/status_macros.h"
 #include "core/elements/element_batch.h"
 #include "core/runtime/files.h"
-#include "storage/open.h"
+#include "storage/stores.h"
 
 namespace paxosstore::admin {
 namespace {
 
 // After this many bytes were written to a shard, the writer waits until they are durable.
 constexpr uint64_t kWrittenAtOnce = 16 << 20;
+// Elements above this total size go into an engine, in pieces of this size. A log entry has to fit
+// into one message, whereas replicas copy from an engine piece by piece.
+constexpr uint64_t kElementBytesAtOnce = 1 << 20;
 constexpr size_t kCopiedAtOnce = 1 << 20;
 constexpr uint64_t kSegmentBytesMin = 2 << 20;
+
+// Returns the kind of engine that held the object in the old cluster, or else the default kind.
+storage::EngineKind OldEngineOf(const CopiesOfShard& copies, const std::string& object) {
+  const auto applied = [&](const auto& copy) { return copy->engine().Applied(object); };
+  return (*std::ranges::max_element(copies, {}, applied))->engine().KindOf(object);
+}
 
 // The newly created store of one shard.
 class NewShard {
@@ -30,58 +39,87 @@ class NewShard {
     options.spare_segments = 0;
     options.salt = system.NewRandom()->Next(Draw::kKnob);
     absl::Status opened;
-    ASSIGN_OR_RETURN(store_,
-                     storage::Open(disk_.get(), loop_.get(), options, [&](absl::Status status) {
-                       opened = std::move(status);
-                       loop_->Stop();
-                     }));
+    ASSIGN_OR_RETURN(stores_, storage::OpenStores(disk_.get(), loop_.get(), options, {}, {},
+                                                  [&](absl::Status status) {
+                                                    opened = std::move(status);
+                                                    loop_->Stop();
+                                                  }));
     loop_->Run();
     return opened;
   }
 
-  absl::Status Write(const NewestObject& object) {
+  absl::Status Write(const NewestObject& object,
+                     storage::EngineKind kind = storage::EngineKind::kLsm) {
     EntryRecord record;
     record.kind = EntryRecord::Kind::kChosen;
     record.object = object.name;
     record.entry = object.entry;
     auto value = std::make_shared<Value>(*object.value);
-    if (value->elements != Value::Elements::kNone) {
-      // The engines are empty, so the entry must contain all elements instead of a delta.
-      value->elements = Value::Elements::kAll;
-      value->effects = Encode(object.elements.Batch());
-    }
-    written_ += value->payload.size() + value->effects.size() + object.name.size();
+    if (value->elements != Value::Elements::kNone)
+      RETURN_IF_ERROR(
+          WriteElements(object, stores_.engine->engine(kind), &record.entry, value.get()));
+    const uint64_t bytes = value->payload.size() + value->effects.size() + object.name.size();
     record.value = std::move(value);
-    store_->Write(record, Done());
-    return written_ < kWrittenAtOnce ? absl::OkStatus() : Flush();
+    stores_.entries->Write(record, Done());
+    return CountWritten(bytes);
   }
 
   absl::Status Finish(const Generations& generations) {
-    absl::Status written;
-    store_->WriteGenerations(generations, [&](absl::Status status) {
-      written = std::move(status);
-      loop_->Stop();
-    });
-    loop_->Run();
-    RETURN_IF_ERROR(written);
+    RETURN_IF_ERROR(
+        Await([&](Done done) { stores_.entries->WriteGenerations(generations, std::move(done)); }));
     return Flush();
   }
 
  private:
+  // Puts the object's elements into `value` if they are few, and otherwise into `engine`.
+  absl::Status WriteElements(const NewestObject& object, StorageEngine& engine, EntryId* entry,
+                             Value* value) {
+    ElementBatch piece;
+    uint64_t bytes = 0;
+    for (const auto& [name, content] : object.elements.changes()) {
+      piece.ops.push_back({ElementOp::Kind::kPut, name, *content});
+      bytes += name.size() + content->size();
+      if (bytes <= kElementBytesAtOnce) continue;
+      RETURN_IF_ERROR(engine.Import(object.name, std::exchange(piece, {}), "recover"));
+      RETURN_IF_ERROR(CountWritten(std::exchange(bytes, 0)));
+    }
+    if (engine.ImportProgress(object.name).empty()) {
+      value->elements = Value::Elements::kAll;
+      value->effects = Encode(piece);
+      return absl::OkStatus();
+    }
+    value->elements = Value::Elements::kChanged;
+    value->effects.clear();
+    // An empty replica would apply entry 1 to its empty engine, instead of copying the elements.
+    *entry = std::max(*entry, EntryId(2));
+    return engine.Apply(object.name, *entry, piece);
+  }
+
+  absl::Status CountWritten(uint64_t bytes) {
+    written_ += bytes;
+    return written_ < kWrittenAtOnce ? absl::OkStatus() : Flush();
+  }
+
   absl::Status Flush() {
     written_ = 0;
-    absl::Status durable;
-    store_->Barrier([&](absl::Status status) {
-      durable = std::move(status);
+    RETURN_IF_ERROR(Await([&](Done done) { stores_.entries->Barrier(std::move(done)); }));
+    return Await([&](Done done) { stores_.engine->Flush(std::move(done)); });
+  }
+
+  // Runs the loop until the operation that `start` begins has ended, and returns its result.
+  absl::Status Await(absl::FunctionRef<void(Done)> start) {
+    absl::Status result;
+    start([&](absl::Status status) {
+      result = std::move(status);
       loop_->Stop();
     });
     loop_->Run();
-    return durable;
+    return result;
   }
 
   std::unique_ptr<EventLoop> loop_;
   std::unique_ptr<Disk> disk_;
-  std::unique_ptr<EntryStore> store_;
+  storage::Stores stores_;
   uint64_t written_ = 0;
 };
 
@@ -178,20 +216,15 @@ absl::StatusOr<NewClusterReport> MakeNewCluster(System& system,
     RETURN_IF_ERROR(shards[i].Open(system, first + "/shard-" + std::to_string(i), segment_bytes));
   for (const CopiesOfShard& old : copies) {
     RETURN_IF_ERROR(ForEachNewest(old, [&](const NewestObject& object) {
-      if (object.unreadable) {
-        report.unreadable.push_back(object.name);
-        return absl::OkStatus();
-      }
+      if (object.unreadable) return absl::OkStatus();
       ++report.objects;
       if (object.finished) ++report.finished;
-      if (object.incomplete) report.incomplete.push_back(object.name);
-      return shards[placement.ShardOfObject(object.name).value()].Write(object);
+      return shards[placement.ShardOfObject(object.name).value()].Write(
+          object, OldEngineOf(old, object.name));
     }));
   }
   ASSIGN_OR_RETURN(const std::optional<NewestObject> declarations, NewestDeclarations(copies));
-  if (declarations.has_value() && declarations->unreadable) {
-    report.unreadable.push_back(declarations->name);
-  } else if (declarations.has_value()) {
+  if (declarations.has_value() && !declarations->unreadable) {
     RETURN_IF_ERROR(
         shards[placement.ShardOfObject(declarations->name).value()].Write(*declarations));
     RETURN_IF_ERROR(ReplaceFile(system.files(), first + "/" + kDeclaresFile, ""));

@@ -19,13 +19,11 @@ struct NewClusterReport {
   // The number of objects that were copied with a value that a replica had accepted, but that Paxos
   // may not have chosen.
   uint64_t finished = 0;
-  std::vector<std::string> incomplete;  // names of objects with missing elements
-  std::vector<std::string> unreadable;  // names of objects without any readable data
 };
 
 // Creates the directory `to` with one data_dir for each member in `identity`: node-1, node-2, ...
 // Everything is durable on return. `copies` is indexed by the shards of the old cluster; the new
-// cluster may be sharded differently.
+// cluster may be sharded differently. Unreadable objects are left out.
 [[nodiscard]] absl::StatusOr<NewClusterReport> MakeNewCluster(
     System& system, const std::vector<CopiesOfShard>& copies, const DataIdentity& identity,
     const std::string& to);

@@ -10,9 +10,9 @@
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
-#include "core/elements/element_batch.h"
 #include "core/paxos/adoption.h"
 #include "net/admin/data_directory.h"
+#include "net/admin/object_salvage.h"
 #include "net/node/data_identity.h"
 #include "net/node/shard_owner.h"
 
@@ -21,24 +21,6 @@ namespace {
 
 constexpr size_t kNamesAtOnce = 1000;
 constexpr size_t kPieceBytes = 1 << 20;
-
-void ApplyOp(const ElementOp& op, ElementOverlay* elements) {
-  switch (op.kind) {
-    case ElementOp::Kind::kPut:
-      return elements->Put(op.name, op.value);
-    case ElementOp::Kind::kDelete:
-      return elements->Delete(op.name);
-    case ElementOp::Kind::kDeleteRange:
-      return elements->DeleteRange(op.name, op.value);
-  }
-}
-
-absl::Status ApplyEffects(const Value& value, ElementOverlay* elements) {
-  ASSIGN_OR_RETURN(const ElementBatch batch, DecodeElementBatch(value.effects));
-  if (batch.clear || value.elements == Value::Elements::kAll) elements->DeleteRange({}, {});
-  for (const ElementOp& op : batch.ops) ApplyOp(op, elements);
-  return absl::OkStatus();
-}
 
 // Returns the number of different replicas of the group that have a whole copy here.
 size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
@@ -70,7 +52,10 @@ class Finder {
     RETURN_IF_ERROR(FindValue());
     DECISION(found_.name, "takes entry {} with value {} for the newest (from a pending vote: {})",
              found_.entry, found_.value, found_.finished);
-    if (found_.unreadable) return true;
+    if (found_.unreadable) {
+      RETURN_IF_ERROR(SalvageObject(copies_, &found_));
+      return true;
+    }
     if (found_.value == nullptr) return false;
     ASSIGN_OR_RETURN(found_.state, model::DecodeObjectState(found_.value->payload));
     RETURN_IF_ERROR(FindElements());
@@ -131,7 +116,8 @@ class Finder {
     }
     ASSIGN_OR_RETURN(const bool complete, TryFrom(nullptr));
     found_.incomplete = !complete;
-    return absl::OkStatus();
+    if (complete || PLANTED_BUG(kRecoverKeepsCounts)) return absl::OkStatus();
+    return SalvageObject(copies_, &found_);
   }
 
   absl::StatusOr<bool> TryFrom(const ReplicaCopy* copy) {
@@ -201,7 +187,8 @@ std::map<std::string, bool> NamesAfter(const CopiesOfShard& copies, const std::s
       last = std::string(object.object);
       names[last] |= object.recovering;
     });
-    if (seen == kNamesAtOnce && (!complete_upto.has_value() || last < *complete_upto)) {
+    // The object with the empty name is visited in addition to the limit.
+    if (seen >= kNamesAtOnce && (!complete_upto.has_value() || last < *complete_upto)) {
       complete_upto = last;
     }
   }
@@ -361,6 +348,7 @@ absl::Status ForEachNewest(const CopiesOfShard& copies,
       ASSIGN_OR_RETURN(const bool written, finder.Find());
       if (written) RETURN_IF_ERROR(visit(std::move(finder.found())));
     }
+    if (names.rbegin()->first.empty()) break;  // A visit after the empty name would start over.
   }
   return absl::OkStatus();
 }

@@ -48,8 +48,15 @@ struct NewestObject {
   ElementOverlay elements;
   // True if a replica had accepted `value`, but no copy knows that Paxos chose it.
   bool finished = false;
-  // True if no replica's copy has all elements (such as hash fields) of the object.
+  // True if no replica's copy has all elements (such as hash fields) of the object. The fields
+  // above then have what has survived (object_salvage.h), and the next two say what has not.
   bool incomplete = false;
+  struct DamagedKey {
+    std::string key;
+    uint64_t elements_before = 0, elements_now = 0;
+  };
+  std::vector<DamagedKey> damaged_keys;
+  uint64_t unnamed_keys_lost = 0;  // a lower bound on the keys that are lost with their names
   // True if no replica's copy has a readable state of the object, so only `name` is known.
   bool unreadable = false;
 };

@@ -17,7 +17,7 @@ EntryId BitcaskEngine::Applied(std::string_view object) const {
 
 Object& BitcaskEngine::Existing(std::string_view name) const {
   Object* object = directory_->Find(name);
-  CHECK(object != nullptr && object->applied > EntryId());
+  CHECK(object != nullptr && (object->applied > EntryId() || !object->progress.empty()));
   return *object;
 }
 

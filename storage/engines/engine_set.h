@@ -27,6 +27,7 @@ class EngineSet final : public StorageEngine {
 
   // For statistics and tools.
   const StorageEngine& engine(EngineKind kind) const { return *engines_[Index(kind)]; }
+  StorageEngine& engine(EngineKind kind) { return *engines_[Index(kind)]; }
   // The engine that has the object, or would get it.
   EngineKind KindOf(std::string_view object) const;
   // Returns the number of entries, live or removed, that the cursors of snapshots have visited.

@@ -117,7 +117,7 @@ void LsmEngine::Impl::AfterWrite(uint64_t bytes) {
 const lsm::DirectoryEntry& LsmEngine::Impl::StateOf(std::string_view object) const {
   const lsm::DirectoryEntry* state = core.objects.Find(object);
   CHECK(state != nullptr);
-  CHECK(state->meta.applied > EntryId());
+  CHECK(state->meta.applied > EntryId() || !state->meta.progress.empty());
   return *state;
 }
 

@@ -17,7 +17,7 @@ MainDeltaEngine::~MainDeltaEngine() = default;
 const ObjectTable& MainDeltaEngine::Existing(std::string_view object) const {
   const ObjectTable* table = tables_.Find(object);
   CHECK(table != nullptr);
-  CHECK_GT(table->applied, EntryId());
+  CHECK(table->applied > EntryId() || !table->progress.empty());
   return *table;
 }
 

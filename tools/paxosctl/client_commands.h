@@ -1,4 +1,5 @@
-// Converts an object's state into the commands that a client could send to create it.
+// Converts an object's state into the commands that a client could send to create it, and says what
+// is missing from it.
 #ifndef PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXOSCTL_CLIENT_COMMANDS_H_
 
@@ -16,6 +17,9 @@ using model::Words;
 // if a row is malformed.
 absl::Status ForEachCommand(const NewestObject& object,
                             absl::FunctionRef<void(const Words&)> visit);
+
+// Returns lines that tell the operator what is lost of `object`, or none if it is complete.
+std::vector<std::string> DescribeLosses(const NewestObject& object);
 
 }  // namespace paxosstore::admin
 

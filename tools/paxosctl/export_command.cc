@@ -84,11 +84,7 @@ std::vector<Configuration> InitialMembersOfShards(System& system,
 }
 
 absl::Status ExportObject(System& system, NewestObject object, Exported& exported) {
-  if (object.incomplete || object.unreadable) {
-    exported.NoteDamage(
-        system, Printable(object.name) +
-                    (object.unreadable ? ": cannot be read" : ": fields or rows are missing"));
-  }
+  for (const std::string& line : DescribeLosses(object)) exported.NoteDamage(system, line);
   if (object.unreadable) return absl::OkStatus();
   if (object.finished && ++exported.undecided <= kUndecidedNamedMax) {
     PrintError(system, "paxosctl: %s: its last write may not have been chosen\n",

@@ -12,6 +12,7 @@
 #include "net/admin/new_cluster.h"
 #include "net/admin/newest_objects.h"
 #include "net/node/data_identity.h"
+#include "tools/paxosctl/client_commands.h"
 #include "tools/paxosctl/commands.h"
 #include "tools/paxosctl/output.h"
 
@@ -31,6 +32,9 @@ newest. Only you can decide to continue with it. With all nodes stopped:
 paxosctl takes the newest state of each key in any of the directories. A write that one of the nodes had accepted
 counts as done. The cluster gets a new name, so that it refuses a node that still runs on a disk of the old
 cluster. Move that data directory away and start the node without it.
+
+If no directory has all of an object, its keys keep the elements that have survived. paxosctl lists these keys before
+it asks for confirmation.
 
 The new cluster has 1, 3 or 5 nodes, also if the old one had more: `paxosctl cluster add` lets it grow again.
 
@@ -100,15 +104,17 @@ size_t CountMembers(const std::vector<DataIdentity>& sources,
   return nodes.size();
 }
 
-// Counts the objects with parts that are in no data directory, even if their logs are intact.
-absl::StatusOr<uint64_t> CountBroken(const std::vector<CopiesOfShard>& shards) {
+// Prints what is in none of the data directories, and returns the number of objects concerned.
+absl::StatusOr<uint64_t> ListLosses(System& system, const std::vector<CopiesOfShard>& shards) {
   uint64_t broken = 0;
-  for (const CopiesOfShard& copies : shards) {
-    RETURN_IF_ERROR(ForEachNewest(copies, [&broken](const NewestObject& object) {
-      if (object.incomplete || object.unreadable) ++broken;
-      return absl::OkStatus();
-    }));
-  }
+  const auto list = [&](const NewestObject& object) {
+    if (object.incomplete || object.unreadable) ++broken;
+    for (const std::string& line : DescribeLosses(object)) Print(system, "%s\n", line);
+    return absl::OkStatus();
+  };
+  for (const CopiesOfShard& copies : shards) RETURN_IF_ERROR(ForEachNewest(copies, list));
+  ASSIGN_OR_RETURN(const std::optional<NewestObject> declarations, NewestDeclarations(shards));
+  if (declarations.has_value()) RETURN_IF_ERROR(list(*declarations));
   return broken;
 }
 
@@ -188,27 +194,21 @@ absl::StatusOr<int> Recover(System& system, const Order& order) {
   for (const uint32_t node : order.nodes) identity.members.emplace_back(node);
   std::ranges::sort(identity.members);
   identity.zoned = false;
-  ASSIGN_OR_RETURN(const uint64_t broken, CountBroken(shards));
+  ASSIGN_OR_RETURN(const uint64_t broken, ListLosses(system, shards));
   if (!Agrees(system, order, sources, last.size(), static_cast<size_t>(count_whole(last)), broken))
     return absl::CancelledError("nothing has been done");
   ASSIGN_OR_RETURN(const NewClusterReport report,
                    MakeNewCluster(system, shards, identity, order.to));
   Print(system, "%u objects; %u writes with an unknown outcome were treated as chosen\n",
         report.objects, report.finished);
-  for (const std::string& name : report.incomplete) {
-    Print(system, "%s: fields or rows are missing: no copy has all of them\n", Printable(name));
-  }
-  for (const std::string& name : report.unreadable) {
-    Print(system, "%s: is lost: no copy can be read\n", Printable(name));
-  }
   for (const NodeId node : identity.members) {
     Print(system, "%s/node-%u: the data_dir of node %u\n", order.to, node.value(), node.value());
   }
   Print(system, "Now set in all configuration files: cluster: \"%s\"\n", order.cluster);
   if (std::ranges::any_of(lasts, &Configuration::changed) || sources[0].zoned)
     Print(system, "The files must list exactly these nodes, and no `initial_members`.\n");
-  const bool all_there = report.incomplete.empty() && report.unreadable.empty() && !whole.empty() &&
-                         whole.size() == CountMembers(sources, groups);
+  const bool all_there =
+      broken == 0 && !whole.empty() && whole.size() == CountMembers(sources, groups);
   DECISION(
       kWholeNode,
       "calls the recovery {}: nodes {} are whole, of {} members among the sources (groups: {})",

@@ -1,0 +1,168 @@
+#include "net/admin/object_salvage.h"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/codec.h"
+#include "core/base/status_macros.h"
+#include "core/model/command_table.h"
+#include "core/model/element_name.h"
+#include "core/model/key_table.h"
+#include "core/model/lists/list_span.h"
+#include "core/model/rebuild.h"
+#include "core/replica/requests/writer.h"
+
+namespace paxosstore::admin {
+namespace {
+
+// The search for the end of a damaged range varies only this many leading bytes of a name.
+constexpr size_t kProbeBytesMax = 32;
+
+// Copies the elements of `view` over `elements`, and skips damaged ranges. Older elements stay only
+// in these ranges, and behind the end of an unfinished import.
+absl::Status CopyReadable(const ElementView& view, bool is_import, ElementOverlay* elements) {
+  std::string unread = model::CollectionBegin(0);  // the first name after those that were copied
+  for (std::string from = unread; !from.empty();
+       from = model::PrefixEnd(from.substr(0, kProbeBytesMax))) {
+    const std::unique_ptr<ElementCursor> cursor = view.NewCursor();
+    cursor->Seek(from);
+    if (cursor->status().ok()) {
+      // The step over a damaged range may have passed intact elements too.
+      const std::unique_ptr<ElementCursor> back = view.NewCursor();
+      for (back->SeekBack(from); back->Valid() && back->name() >= unread; back->Previous())
+        elements->Put(back->name(), std::string(back->value()));
+    }
+    for (; cursor->Valid(); cursor->Next()) {
+      elements->DeleteRange(from, cursor->name());
+      elements->Put(cursor->name(), std::string(cursor->value()));
+      from = unread = std::string(cursor->name()) + '\0';
+    }
+    if (absl::IsDataLoss(cursor->status())) continue;
+    if (!is_import) elements->DeleteRange(from, {});
+    return cursor->status();
+  }
+  return absl::OkStatus();
+}
+
+// Returns an entry that no element of an unfinished import is older than. `progress` begins with
+// that entry for the finished passes, and with that for the current one (ElementCopy::Progress).
+EntryId OldestEntryOfImport(std::string_view progress) {
+  Decoder in(progress);
+  const uint64_t of_finished_passes = in.Varint();
+  return EntryId(of_finished_passes != 0 ? of_finished_passes : in.Varint());
+}
+
+// Lays all engines and log entries over each other, from the oldest to the newest. Returns
+// whether the log entry of the newest layer has survived.
+absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* object) {
+  struct Remains {
+    ValuePtr value;
+    std::vector<const StorageEngine*> engines;
+  };
+  const std::string& name = object->name;
+  std::map<EntryId, Remains> by_entry = {{object->entry, {object->value, {}}}};
+  for (const auto& copy : copies) {
+    const StorageEngine& engine = copy->engine();
+    if (const std::string progress = engine.ImportProgress(name); !progress.empty()) {
+      by_entry[OldestEntryOfImport(progress)].engines.push_back(&engine);
+    } else if (engine.Applied(name) != EntryId()) {
+      by_entry[engine.Applied(name)].engines.push_back(&engine);
+    }
+    for (const EntryId entry : copy->entries().HeldEntries(name)) {
+      ValuePtr& value = by_entry[entry].value;
+      if (value == nullptr) value = copy->entries().LoadEntry(name, entry).value_or(nullptr);
+    }
+  }
+  for (const auto& [entry, remains] : by_entry) {
+    if (remains.value != nullptr) {
+      RETURN_IF_ERROR(ApplyEffects(*remains.value, &object->elements));
+      object->value = remains.value;
+    }
+    for (const StorageEngine* engine : remains.engines) {
+      RETURN_IF_ERROR(CopyReadable(*engine->Snapshot(name), engine->Applied(name) == EntryId(),
+                                   &object->elements));
+    }
+    object->entry = entry;
+  }
+  return by_entry.rbegin()->second.value != nullptr;
+}
+
+// A list records the places of its ends, so the elements beyond them are known to be removed.
+void DropPoppedElements(const model::KeyEntry& list, ElementOverlay* elements) {
+  const model::ListSpan span = model::DecodeListSpan(list.value, list.elements).value();
+  const uint64_t id = list.collection;
+  elements->DeleteRange(model::CollectionBegin(id), model::ElementName(id, span.first));
+  elements->DeleteRange(model::ElementName(id, span.last + '\0'), model::CollectionEnd(id));
+}
+
+// Creates each key again from its remaining elements, and records the losses. If the object's head
+// is older than its elements, it does not show where a list ends.
+void RebuildKeys(NewestObject* object, bool head_is_current) {
+  model::ObjectState old = object->state;
+  ElementOverlay remains = std::exchange(object->elements, {});
+  const uint64_t keys_before = model::CountKeys(old).count;
+  if (old.keys.empty()) {
+    old.stored.count = 1;  // The keys are elements, even if the state that counted them is lost.
+    MoveKeysToHead(old, remains);
+  }
+  object->unnamed_keys_lost = keys_before - std::min<uint64_t>(keys_before, old.keys.size());
+  old.stamp_ms = model::kNoTime;  // No key expires while it is read.
+  model::ObjectState& state = object->state;
+  state.keys.clear();
+  state.stored = {};
+  for (const auto& [key, before] : old.keys) {
+    if (before.type == model::KeyType::kList && head_is_current)
+      DropPoppedElements(before, &remains);
+    model::Keyspace source(old, remains);
+    // A command that contradicts the other remains fails, and changes nothing.
+    model::VisitRebuild(source, key, [&](const model::Words& words) {
+      model::Evaluate({model::FindCommand(words[0]), {words.begin() + 1, words.end()}}, state,
+                      object->elements, object->name);
+      return true;
+    });
+    model::KeyEntry* const after = state.keys.Find(key);
+    if (after != nullptr) after->expires_at_ms = before.expires_at_ms;
+    const uint64_t left = after == nullptr ? 0 : after->elements;
+    if (left != before.elements) object->damaged_keys.push_back({key, before.elements, left});
+  }
+  if (state.keys.size() > 1) MoveKeysToElements(state, object->elements);
+}
+
+}  // namespace
+
+absl::Status ApplyEffects(const Value& value, ElementOverlay* elements) {
+  ASSIGN_OR_RETURN(const ElementBatch batch, DecodeElementBatch(value.effects));
+  if (batch.clear || value.elements != Value::Elements::kChanged) elements->DeleteRange({}, {});
+  for (const ElementOp& op : batch.ops) {
+    if (op.kind == ElementOp::Kind::kPut) elements->Put(op.name, op.value);
+    if (op.kind == ElementOp::Kind::kDelete) elements->Delete(op.name);
+    if (op.kind == ElementOp::Kind::kDeleteRange) elements->DeleteRange(op.name, op.value);
+  }
+  return absl::OkStatus();
+}
+
+absl::Status SalvageObject(const CopiesOfShard& copies, NewestObject* object) {
+  ASSIGN_OR_RETURN(const bool head_is_current, MergeRemains(copies, object));
+  const auto value = std::make_shared<Value>();
+  value->id = {copies.front()->node(), Incarnation(1), 1};
+  if (object->value != nullptr) *value = *object->value;
+  ASSIGN_OR_RETURN(object->state, model::DecodeObjectState(value->payload));
+  RebuildKeys(object, head_is_current);
+  const model::StoredKeys keys = model::CountKeys(object->state);
+  if (keys.count > 0) object->unreadable = false;
+  object->incomplete = !object->unreadable;
+  value->live_keys = static_cast<uint32_t>(keys.count);
+  value->expiry = ExpiryOf(keys);
+  value->payload = model::Encode(object->state);
+  value->elements =
+      model::HasElements(object->state) ? Value::Elements::kChanged : Value::Elements::kNone;
+  value->effects.clear();
+  object->value = value;
+  return absl::OkStatus();
+}
+
+}  // namespace paxosstore::admin
