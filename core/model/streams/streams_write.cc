@@ -24,9 +24,17 @@ Reply SmallerIdError() {
       "ERR The ID specified in XADD is equal or smaller than the target stream top item");
 }
 
-// Returns the id for a new entry, given "*", "5-*" or a complete id. It must be greater than
-// `last`.
-std::variant<StreamId, Reply> NewId(std::string_view text, StreamId last,
+// Parses the id argument of XADD. For "5-*" it returns 5-0, and for "*" 0-0.
+std::optional<StreamId> ParseAddedId(std::string_view text) {
+  if (text == "*") return StreamId();
+  if (!text.ends_with("-*")) return ParseStreamId(text, 0);
+  const std::optional<uint64_t> ms = ParseUint64(text.substr(0, text.size() - 2));
+  return ms.has_value() ? std::optional(StreamId{*ms, 0}) : std::nullopt;
+}
+
+// Returns the id for a new entry, which must be greater than `last`. `text` is "*", "5-*" or a
+// complete id, and `id` is its parsed form.
+std::variant<StreamId, Reply> NewId(std::string_view text, StreamId id, StreamId last,
                                     std::optional<int64_t> now_ms) {
   if (last == kStreamIdMax) {
     return Reply::Error(
@@ -36,22 +44,10 @@ std::variant<StreamId, Reply> NewId(std::string_view text, StreamId last,
     if (!now_ms.has_value()) return NoTimeError();
     return std::max(last.Next(), StreamId{static_cast<uint64_t>(*now_ms), 0});
   }
-  std::optional<StreamId> id;
-  const bool next = text.ends_with("-*");
-  if (!next) {
-    id = ParseStreamId(text, 0);
-    if (id == StreamId()) {
-      return Reply::Error("ERR The ID specified in XADD must be greater than 0-0");
-    }
-  } else if ((id = ParseStreamId(text.substr(0, text.size() - 2), 0))) {
-    if (id->ms == last.ms) id = last.Next();  // on overflow, this is in the next millisecond
-    if (id->ms == last.ms + 1 && id->sequence == 0 && last.sequence == kStreamIdMax.sequence) {
-      return SmallerIdError();
-    }
-  }
-  if (!id.has_value()) return InvalidStreamIdError();
-  if (*id <= last) return SmallerIdError();
-  return *id;
+  // After the largest sequence number, the next one wraps around to 0 and is refused.
+  if (text.ends_with('*') && id.ms == last.ms) id.sequence = last.sequence + 1;
+  if (id <= last) return SmallerIdError();
+  return id;
 }
 
 Reply EvaluateXadd(const Command& command, Keyspace& keys) {
@@ -70,12 +66,16 @@ Reply EvaluateXadd(const Command& command, Keyspace& keys) {
   }
   if (error.has_value()) return *std::move(error);
   if (at + 3 > args.size() || (args.size() - at) % 2 == 0) return WrongArityError("xadd");
+  const std::optional<StreamId> given = ParseAddedId(args[at]);
+  if (!given.has_value()) return InvalidStreamIdError();
+  if (given == StreamId() && !args[at].ends_with('*'))
+    return Reply::Error("ERR The ID specified in XADD must be greater than 0-0");
   Stream stream(keys, args[0]);
   if (stream.wrong_type()) return WrongTypeError();
   if (!stream.exists() && !may_create) return Reply::Null();
   const StreamId last =
       MUTATE(kTrimmedIdsGivenAgain, stream.head().last, stream.Last().value_or(StreamId()));
-  auto id = NewId(args[at], last, keys.now_ms());
+  auto id = NewId(args[at], *given, last, keys.now_ms());
   if (auto* refused = std::get_if<Reply>(&id)) return std::move(*refused);
   DECISION(CurrentObject(), "appends entry {} to stream {}, after {}", std::get<StreamId>(id),
            args[0], last);
