@@ -18,13 +18,18 @@ namespace {
 struct Setting {
   const char* name;
   std::function<std::string(const ServerCore&)> get;
-  // Returns false if the value is out of range. If `set` is null, the setting is immutable and
-  // accepts only its current value.
-  std::function<bool(ServerCore&, int64_t)> set;
+  // If `set` is null, the setting is immutable and accepts only its current value.
+  std::function<void(ServerCore&, int64_t)> set;
+  // Returns whether `set` may be called with the value.
+  std::function<bool(const ServerCore&, int64_t)> accepts = nullptr;
 };
 
 std::function<std::string(const ServerCore&)> Fixed(std::string value) {
   return [value](const ServerCore&) { return value; };
+}
+
+auto InRange(int64_t least, int64_t most) {
+  return [=](const ServerCore&, int64_t value) { return value >= least && value <= most; };
 }
 
 std::string CountDatabases(const ServerCore& core) {
@@ -45,9 +50,10 @@ const std::vector<Setting>& Settings() {
       {"maxclients",
        [](const ServerCore& core) { return std::to_string(core.shared->clients_max); },
        [](ServerCore& core, int64_t value) {
-         if (value < 1 || value > core.options.clients_limit) return false;
          core.shared->clients_max = static_cast<uint32_t>(value);
-         return true;
+       },
+       [](const ServerCore& core, int64_t value) {
+         return value >= 1 && value <= core.options.clients_limit;
        }},
       {"maxmemory", Fixed("0"), nullptr},
       {"maxmemory-policy", Fixed("noeviction"), nullptr},
@@ -61,29 +67,23 @@ const std::vector<Setting>& Settings() {
          return std::to_string(ns < 0 ? -1 : ns / 1000);
        },
        [](ServerCore& core, int64_t value) {
-         constexpr int64_t kLongest = 1'000'000'000'000;
-         if (value < -1 || value > kLongest) return false;
          core.shared->slow_above = value < 0 ? Duration() - Seconds(1) : Microseconds(value);
-         return true;
-       }},
+       },
+       InRange(-1, 1'000'000'000'000)},
       {"slowlog-max-len",
        [](const ServerCore& core) {
          return std::to_string(core.shared->slow_log.Lock()->size_max);
        },
        [](ServerCore& core, int64_t value) {
-         if (value < 0 || value > 100'000) return false;
          core.shared->slow_log.Lock()->size_max = static_cast<size_t>(value);
-         return true;
-       }},
+       },
+       InRange(0, 100'000)},
       {"timeout",
        [](const ServerCore& core) {
          return std::to_string(core.shared->idle_timeout.load().ns / 1'000'000'000);
        },
-       [](ServerCore& core, int64_t value) {
-         if (value < 0 || value > 1'000'000'000) return false;
-         core.shared->idle_timeout = Seconds(value);
-         return true;
-       }},
+       [](ServerCore& core, int64_t value) { core.shared->idle_timeout = Seconds(value); },
+       InRange(0, 1'000'000'000)},
   };
   return *settings;
 }
@@ -145,7 +145,7 @@ Reply SetFailed(std::string_view name, const std::string& why) {
                       "') - " + why);
 }
 
-// Returns the error for an invalid name or type of value, if any. Changes nothing.
+// Returns the error for an invalid name or value, if any. Changes nothing.
 std::optional<Reply> SetFault(const ServerCore& core, const std::string& name,
                               const std::string& value) {
   if (FindKept(name) != nullptr) return std::nullopt;
@@ -158,9 +158,9 @@ std::optional<Reply> SetFault(const ServerCore& core, const std::string& name,
     if (SameWord(setting->get(core), value)) return std::nullopt;
     return SetFailed(name, "can't set immutable config");
   }
-  if (!ParseInteger(value).has_value()) {
-    return SetFailed(name, "argument couldn't be parsed into an integer");
-  }
+  const std::optional<int64_t> number = ParseInteger(value);
+  if (!number.has_value()) return SetFailed(name, "argument couldn't be parsed into an integer");
+  if (!setting->accepts(core, *number)) return SetFailed(name, "argument is out of range");
   return std::nullopt;
 }
 
@@ -186,7 +186,7 @@ OptionalReply ConfigGet(ServerCall& call) {
 OptionalReply ConfigSet(ServerCall& call) {
   const std::vector<std::string>& argv = call.argv;
   if (argv.size() % 2 != 0) return model::WrongArityError("config|set");
-  // Validate all names and value types before changing anything.
+  // Validate all names and values before changing anything.
   for (size_t i = 2; i < argv.size(); i += 2) {
     if (auto fault = SetFault(call.core, argv[i], argv[i + 1])) return fault;
   }
@@ -196,9 +196,7 @@ OptionalReply ConfigSet(ServerCall& call) {
       continue;
     }
     const Setting& setting = *FindSetting(argv[i]);
-    if (setting.set != nullptr && !setting.set(call.core, *ParseInteger(argv[i + 1]))) {
-      return SetFailed(argv[i], "argument is out of range");
-    }
+    if (setting.set != nullptr) setting.set(call.core, *ParseInteger(argv[i + 1]));
   }
   return Reply::Ok();
 }

@@ -13,6 +13,14 @@ namespace {
 using testing::HasSubstr;
 using testing::StartsWith;
 
+TEST_F(ServerTest, AConfigSetThatFailsChangesNothing) {
+  EXPECT_TRUE(Says(*Connect(),
+                   "CONFIG SET hz 20 timeout 77 maxclients 0\r\nCONFIG GET hz timeout\r\n",
+                   "-ERR CONFIG SET failed (possibly related to argument 'maxclients') - argument "
+                   "is out of range\r\n"
+                   "*4\r\n$2\r\nhz\r\n$2\r\n10\r\n$7\r\ntimeout\r\n$1\r\n0\r\n"));
+}
+
 TEST_F(ServerTest, ConnectionCommandsAnswerAsRedisDoes) {
   auto wire = Connect();
   EXPECT_TRUE(Says(*wire, "PING\r\n", "+PONG\r\n"));
