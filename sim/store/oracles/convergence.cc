@@ -7,7 +7,8 @@ bool SameContent(const ValuePtr& a, const ValuePtr& b) {
   if (a == b) return true;
   if (a == nullptr || b == nullptr) return false;
   return a->id == b->id && a->live_keys == b->live_keys && a->window == b->window &&
-         a->payload == b->payload && a->elements == b->elements && a->effects == b->effects;
+         a->payload == b->payload && a->elements == b->elements && a->effects == b->effects &&
+         a->expiry == b->expiry && a->skip_to == b->skip_to;
 }
 
 std::string Show(const ReplicaState& replica) {

@@ -17,7 +17,12 @@ uint64_t Digest(uint64_t before, std::string_view bytes) {
 }  // namespace
 
 ValueStamp StampOf(const Value& value) {
-  return {value.id, Digest(Digest(value.live_keys, value.window), value.payload)};
+  // The binding stops compiling when Value gets another field.
+  const auto& [id, live_keys, expiry, window, payload, elements, effects, skip_to] = value;
+  const uint64_t numbers[] = {live_keys, expiry.keys, expiry.first_s,
+                              static_cast<uint64_t>(elements), skip_to.value()};
+  const uint64_t head = Digest(0, {reinterpret_cast<const char*>(numbers), sizeof(numbers)});
+  return {id, Digest(Digest(Digest(head, window), payload), effects)};
 }
 
 AcceptTrack* EntryTrack::Find(Ballot ballot) {

@@ -63,6 +63,16 @@ TEST_F(ChosenAgreementTest, RejectsTheRightValueWithAWrongContent) {
   ExpectFailure(ChosenAgreement::kName);
 }
 
+TEST_F(ChosenAgreementTest, EveryFieldOfAValueIsPartOfItsContent) {
+  std::vector<Value> changed(5, *a_);
+  changed[0].effects += "x";
+  changed[1].elements = Value::Elements::kChanged;
+  ++changed[2].expiry.keys;
+  ++changed[3].expiry.first_s;
+  changed[4].skip_to = EntryId(9);
+  for (const Value& value : changed) EXPECT_NE(StampOf(value).digest, StampOf(*a_).digest);
+}
+
 TEST_F(ChosenAgreementTest, RejectsAStoredMarkOverAnotherAccept) {
   ChooseFirst();
   DurableAccept(3, 1, At(2, 2), b_);
