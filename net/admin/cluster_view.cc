@@ -12,6 +12,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/runtime/stream.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -61,19 +62,25 @@ ShardView ParseShard(const NodeInfo& info, uint64_t number) {
 }  // namespace
 
 std::string AddressOf(const NodeConfig::Node& node) {
-  return node.host.empty() ? "?" : node.host + ":" + std::to_string(node.resp_port);
+  return node.host.empty() ? "?" : ToString(Endpoint{node.host, node.resp_port});
 }
 
-absl::StatusOr<ClusterView> ClusterView::At(System& system, const std::string& address) {
+absl::StatusOr<NodeConfig::Node> ParseAddress(const std::string& address) {
   const size_t colon = address.rfind(':');
   uint32_t port = 0;
   if (colon == std::string::npos || !absl::SimpleAtoi(address.substr(colon + 1), &port) ||
       port > UINT16_MAX) {
-    return absl::InvalidArgumentError(address +
-                                      ": expected the client address of a node, as host:port");
+    return absl::InvalidArgumentError(
+        address + ": expected the client address of a node, as host:port or [host]:port");
   }
-  absl::StatusOr<ClusterView> view = At(
-      system, NodeConfig::Node{NodeId(), address.substr(0, colon), 0, static_cast<uint16_t>(port)});
+  std::string host = address.substr(0, colon);
+  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+  return NodeConfig::Node{NodeId(), host, 0, static_cast<uint16_t>(port)};
+}
+
+absl::StatusOr<ClusterView> ClusterView::At(System& system, const std::string& address) {
+  ASSIGN_OR_RETURN(const NodeConfig::Node node, ParseAddress(address));
+  absl::StatusOr<ClusterView> view = At(system, node);
   if (view.ok()) return view;
   return absl::UnavailableError(address + ": " + std::string(view.status().message()));
 }

@@ -109,8 +109,10 @@ class Survey {
 NodeConfig WithCurrentMembers(System& system, NodeConfig config,
                               std::optional<Survey>* told = nullptr);
 
-// Returns the node's address for clients, such as "10.0.0.1:7001".
+// Returns the node's address for clients, such as "10.0.0.1:7001" or "[::1]:7001".
 std::string AddressOf(const NodeConfig::Node& node);
+// Returns a node without an id that has the client address `address`, or InvalidArgument.
+absl::StatusOr<NodeConfig::Node> ParseAddress(const std::string& address);
 // Returns the ids separated by commas: "1,2,3".
 template <typename Nodes>
 std::string ListOf(const Nodes& nodes) {

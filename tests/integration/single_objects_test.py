@@ -139,7 +139,7 @@ class SingleObjectsTest(unittest.TestCase):
         nodes.ask(1, *commands("MSET rq:a 1 b 2; SADD rq:s a; XGROUP CREATE rq:x g 0 MKSTREAM; SELECT 1; MSET b 3 c 4"))
         reads, expected = commands("MGET rq:a b c; TYPE rq:x; SELECT 1; MGET b c"), [["1", "2", None], "stream", "OK", ["3", "4"]]
         file = os.path.join(nodes.folder, "backup")
-        self.ctl("backup", f"127.0.0.1:{nodes.node(1).port}", file)
+        self.ctl("backup", f"[127.0.0.1]:{nodes.node(1).port}", file)  # IPv6 needs the brackets, but not every host has it.
         other = self.cluster("", count=1)
         restore = ("restore", f"127.0.0.1:{other.node(1).port}", file)
         self.assertIn("databases: 1", self.ctl(*restore, code=2))

@@ -1,7 +1,5 @@
 #include "tools/paxosctl/backup_flags.h"
 
-#include <cstdlib>
-
 #include "core/base/status_macros.h"
 #include "net/admin/cluster_view.h"
 
@@ -18,9 +16,8 @@ void AddBackupFlags(const CliCommand& command, BackupFlags* flags) {
 absl::StatusOr<StoreClientOptions> ClientOptionsFor(System& system, const BackupFlags& flags) {
   ASSIGN_OR_RETURN(const ClusterView view, ClusterView::At(system, flags.address));
   StoreClientOptions options;
-  const size_t colon = flags.address.rfind(':');  // ClusterView::At has validated the address.
-  options.nodes.push_back({flags.address.substr(0, colon),
-                           static_cast<uint16_t>(std::atoi(&flags.address[colon + 1]))});
+  ASSIGN_OR_RETURN(const NodeConfig::Node first, ParseAddress(flags.address));
+  options.nodes.push_back({first.host, first.resp_port});
   for (const NodeId id : view.Known()) {
     const NodeConfig::Node node = view.Where(id);
     if (id != view.self()) options.nodes.push_back({node.host, node.resp_port});
