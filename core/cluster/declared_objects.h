@@ -15,9 +15,11 @@ namespace paxosstore {
 
 // Databases have the numbers 0 to 15, as in Redis.
 inline constexpr uint32_t kDatabases = 16;
+// The first data format in which each of the databases 1 to 15 is an object without a declaration.
+inline constexpr uint32_t kDataFormatOfAllDatabases = 15;
 
-// Returns the name of the object that holds `database` if that is declared. REQUIRES: database <
-// kDatabases.
+// Returns the name of the object that holds `database`. Database 0 uses it only if it is declared.
+// REQUIRES: database < kDatabases.
 const std::string& ObjectOfDatabase(uint32_t database);
 // Returns the number of the database to which the keys of `object` belong.
 uint32_t DatabaseOfObject(std::string_view object);
@@ -36,8 +38,8 @@ class DeclaredObjects {
     if (database != 0) return ObjectOfDatabase(database);
     return names_.empty() ? ObjectOfKey(key) : Merged(ObjectOfKey(key));
   }
-  // Returns whether any key belongs to `object`. That is false for a declared object that is not in
-  // this table, and for an ordinary object whose name has a declared prefix.
+  // Returns whether this table assigns any key to `object`. That is false for a prefix or database
+  // that is not in it, and for an ordinary object whose name has a declared prefix.
   bool Uses(std::string_view object) const;
 
   bool empty() const { return names_.empty(); }

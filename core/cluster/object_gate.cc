@@ -14,12 +14,22 @@ constexpr char kDeclarationsUnread[] = "this node has not read the cluster's sin
 constexpr char kDeclarationsNotAgreed[] =
     "the nodes have not agreed on the single_objects for this key yet; see single_objects_state in "
     "INFO";
+constexpr char kDatabaseNeedsUpgrade[] =
+    "a database that is not declared in single_objects needs data format 15; upgrade and connect "
+    "all nodes";
 
 }  // namespace
 
 const char* ObjectGate::FindRefusal(const Request& request) const {
   const std::string& object = request.object;
   if (request.commands.empty() || IsInternalObject(object)) return nullptr;
+  if (DatabaseOfObject(object) != 0) {
+    if (node_->DataFormat() >= kDataFormatOfAllDatabases) return nullptr;
+    // Other nodes may use the database already, so scans and backups have to see its keys.
+    if (model::IsAboutWholeObject(request.commands[0]) && !MayWrite(request)) return nullptr;
+    if (!node_->NeedsRecord() || (record_.has_value() && !record_->agreed.Uses(object)))
+      return kDatabaseNeedsUpgrade;
+  }
   if (!node_->NeedsRecord()) return IsDeclaredObject(object) ? kDeclarationsNotAgreed : nullptr;
   if (!record_.has_value()) return kDeclarationsUnread;
   const bool is_used = record_->agreed.Uses(object);
@@ -37,7 +47,7 @@ void ObjectGate::Correct(const Request& request, Result& result) const {
   if (const char* const why = FindRefusal(request)) {
     DECISION(request.object, "withholds the result of {}: {}", request, why);
     result = {MayWrite(request) ? Outcome::kUnknown : Outcome::kRefused, {}, EntryId(), why};
-  } else if (!record_->agreed.Uses(request.object)) {
+  } else if (DatabaseOfObject(request.object) == 0 && !record_->agreed.Uses(request.object)) {
     // A write that was never acknowledged may have reached the object after the change. Scans and
     // backups must not show its key.
     model::WholeState empty;

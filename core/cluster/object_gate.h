@@ -20,6 +20,8 @@ class ObjectGate {
     virtual ~NodeState() = default;
     // Returns whether a replica must know the record of declarations in order to serve any key.
     virtual bool NeedsRecord() const = 0;
+    // Returns the data format of the node.
+    virtual uint32_t DataFormat() const = 0;
     // Records that the node has become a member of a shard, and returns how often it has done so.
     virtual uint64_t CountJoin() = 0;
   };

@@ -69,7 +69,7 @@ class StoreClient {
   StoreClient(const StoreClient&) = delete;
   StoreClient& operator=(const StoreClient&) = delete;
 
-  // Selects the database of all later commands. They get an error reply if it is not declared.
+  // Selects the database of all later commands. They get an error reply if it does not exist.
   void Select(uint32_t database);
 
   // Executes `command` at most once, retrying at other nodes if necessary. Returns the store's

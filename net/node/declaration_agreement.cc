@@ -133,7 +133,7 @@ void DeclarationAgreement::TakeNextStep() {
   }
   if (Now() < pace_.next_search) return RequestChange();
   // This first search keeps a mistaken file from pausing keys that are in use.
-  CheckNoKeyMoves(*context_.backend, record_.agreed, config_->single_objects,
+  CheckNoKeyMoves(*context_.backend, record_.agreed, config_->single_objects, use_.data_format,
                   [this, began = Now()](absl::Status verdict) {
                     NoteSearch(verdict, began);
                     absl::IsUnavailable(verdict) ? ReadLater() : RequestChange();
@@ -189,7 +189,7 @@ void DeclarationAgreement::ContinueChange() {
   ConfirmMembersAmong(
       *context_.backend, *context_.placement, record_.paused, [this, wait](bool confirmed) {
         if (!confirmed) return wait();
-        CheckNoKeyMoves(*context_.backend, record_.agreed, *record_.next,
+        CheckNoKeyMoves(*context_.backend, record_.agreed, *record_.next, use_.data_format,
                         [this, wait, began = Now()](absl::Status verdict) {
                           NoteSearch(verdict, began);
                           absl::IsUnavailable(verdict) ? wait() : EndChange(verdict);
@@ -222,7 +222,10 @@ void DeclarationAgreement::Report() {
   net::DeclarationStatus status{record_.agreed, record_.agreed};
   // Keys that this node wants to declare are sent to their future objects, which refuse them for
   // now. Otherwise the first client could prevent the declaration by creating such a key.
-  if (refusal_.empty() && std::ranges::includes(requested.names(), record_.agreed.names()))
+  const auto stays = [&](const std::string& object) {
+    return DatabaseOfObject(object) != 0 || requested.Uses(object);
+  };
+  if (refusal_.empty() && std::ranges::all_of(record_.agreed.names(), stays))
     status.routing = requested;
   if (LacksRecord()) {
     status.state = "reading";

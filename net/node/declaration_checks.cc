@@ -84,12 +84,13 @@ Request InternalRequest(std::string_view object, std::vector<std::string> words)
 }
 
 void CheckNoKeyMoves(net::Backend& backend, const DeclaredObjects& from, const DeclaredObjects& to,
-                     absl::AnyInvocable<void(absl::Status) &&> done) {
+                     uint32_t data_format, absl::AnyInvocable<void(absl::Status) &&> done) {
   const auto search = std::make_shared<MovingKeySearch>();
   search->backend = &backend;
   search->done = std::move(done);
   for (const std::string& object : from.names()) {
-    if (!to.Uses(object)) search->objects.push_back(object);
+    const bool stays = DatabaseOfObject(object) != 0 && data_format >= kDataFormatOfAllDatabases;
+    if (!to.Uses(object) && !stays) search->objects.push_back(object);
   }
   for (const std::string& object : to.names()) {
     if (from.Uses(object) || !object.starts_with(kPrefixMarker)) continue;

@@ -20,7 +20,7 @@ Request InternalRequest(std::string_view object, std::vector<std::string> words)
 // search covers all writes that were acknowledged before it began. Its result is OK if there is no
 // such key, FailedPrecondition with the name of one, or Unavailable.
 void CheckNoKeyMoves(net::Backend& backend, const DeclaredObjects& from, const DeclaredObjects& to,
-                     absl::AnyInvocable<void(absl::Status) &&> done);
+                     uint32_t data_format, absl::AnyInvocable<void(absl::Status) &&> done);
 
 // Confirms by a linearizable read that this node knows the newest members of each shard, and that
 // all of them are among `nodes`.

@@ -15,6 +15,7 @@
 #include "net/node/data_identity.h"
 #include "net/node/data_privacy.h"
 #include "net/tls/node_tls.h"
+#include "storage/log/file_format.h"
 
 namespace paxosstore {
 
@@ -28,6 +29,9 @@ constexpr Duration kAnnounceRemovalFor = Milliseconds(2500);
 // themselves once a second.
 constexpr Duration kAwaitAllShardsFor = Seconds(5);
 constexpr Duration kLookForNewerPrograms = Seconds(1);
+// A new data directory has the oldest format, in which some commands are refused. So the node looks
+// more often until it has heard from all others.
+constexpr Duration kLookForFirstContact = Milliseconds(50);
 // Clients are redirected away from a node that has been unreachable for kDownAfter, or that was
 // never reached within kFirstContactMax.
 constexpr Duration kDownAfter = Milliseconds(200), kFirstContactMax = Seconds(3);
@@ -108,6 +112,7 @@ absl::Status Node::Prepare() {
   }
   RETURN_IF_ERROR(data_format_.ClaimDirectory());
   RETURN_IF_ERROR(declarations_.Prepare());
+  declarations_.use()->data_format = data_format_.now();
   if (const absl::Status closed = MakeDataPrivate(files, config_.data_dir); !closed.ok()) {
     log_->warn("other users may be able to read the data ({}): run chmod -R go= {}",
                std::string(closed.message()), config_.data_dir);
@@ -244,6 +249,7 @@ DirectoryFormat::Announced Node::DataFormatsOfOthers() const {
 // An older version counts even if it is not a member, because it could be added later.
 std::set<NodeId> Node::NodesUnreadyForDeclarations() {
   data_format_.Follow(DataFormatsOfOthers(), system_->clock().Now());
+  declarations_.use()->data_format = data_format_.now();
   std::set<NodeId> unready = book_.Members();
   unready.erase(config_.self);
   for (const auto& [node, format] : hosts_.front()->network().DataFormats()) {
@@ -261,8 +267,13 @@ std::set<NodeId> Node::NodesUnreadyForDeclarations() {
 void Node::WatchDataFormat() {
   const DirectoryFormat::Announced others = DataFormatsOfOthers();
   data_format_.Follow(others, system_->clock().Now());
+  declarations_.use()->data_format = data_format_.now();
   server_->SetDataFormats({data_format_.now(), config_.reads_upto, data_format_.Awaited(others)});
-  home().After(kLookForNewerPrograms, [this] { WatchDataFormat(); });
+  const bool is_new =
+      data_format_.now() == storage::kOldestDataFormat &&
+      std::ranges::any_of(others, [](const auto& other) { return other.second == 0; });
+  home().After(is_new ? kLookForFirstContact : kLookForNewerPrograms,
+               [this] { WatchDataFormat(); });
 }
 
 void Node::WatchOthers(FailureDetector detector) {

@@ -32,20 +32,13 @@ auto InRange(int64_t least, int64_t most) {
   return [=](const ServerCore&, int64_t value) { return value >= least && value <= most; };
 }
 
-std::string CountDatabases(const ServerCore& core) {
-  uint32_t last = 0;
-  for (const std::string& object : core.node.declarations.agreed.names())
-    last = std::max(last, DatabaseOfObject(object));
-  return std::to_string(last + 1);
-}
-
 // The settings, sorted by name. The Fixed values describe this store in Redis's vocabulary.
 const std::vector<Setting>& Settings() {
   static const auto* const settings = new std::vector<Setting>{
       {"appendfsync", Fixed("always"), nullptr},
       {"appendonly", Fixed("yes"), nullptr},
       {"cluster-enabled", Fixed("no"), nullptr},
-      {"databases", CountDatabases, nullptr},
+      {"databases", Fixed(std::to_string(kDatabases)), nullptr},
       {"dir", [](const ServerCore& core) { return core.node.data_dir; }, nullptr},
       {"maxclients",
        [](const ServerCore& core) { return std::to_string(core.shared->clients_max); },

@@ -238,7 +238,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   if (IsLimited(session_)) {
     if (auto error = ApplyUserLimits(session_, argv)) return Reject(argv[0], *std::move(error));
   }
-  if (!core_->node.declarations.routing.empty())
+  if (session_.database != 0 || !core_->node.declarations.routing.empty())
     BindScriptToDatabase(*core_, session_.database, argv);
   if (session_.transaction.open && !IsAboutTransactions(argv[0])) {
     return Fill(Reserve(), session_.transaction.Queue(*core_, std::move(argv)));

@@ -44,14 +44,7 @@ OptionalReply Select(ServerCall& call) {
   const auto index = ParseInteger(call.argv[1]);
   if (!index.has_value()) return Reply::Error("ERR invalid DB index");
   if (*index < 0 || *index >= kDatabases) return Reply::Error("ERR DB index is out of range");
-  const auto database = static_cast<uint32_t>(*index);
-  if (database != 0 && !call.core.node.declarations.routing.Uses(ObjectOfDatabase(database))) {
-    return Reply::Error(
-        "ERR DB index is out of range: the nodes' configuration lacks single_objects { "
-        "databases: " +
-        std::to_string(database) + " }");
-  }
-  call.client.session().database = database;
+  call.client.session().database = static_cast<uint32_t>(*index);
   return Reply::Ok();
 }
 

@@ -30,7 +30,7 @@ void BindScriptToDatabase(const ServerCore& core, uint32_t database,
   if (argv.size() < 3 || argv[2] != "0") return;
   const model::CommandSpec* const spec = model::FindCommand(argv[0]);
   if (spec == nullptr || spec->group != model::CommandGroup::kScripting ||
-      !core.node.declarations.routing.Uses(ObjectOfDatabase(database)))
+      (database == 0 && !core.node.declarations.routing.Uses(ObjectOfDatabase(0))))
     return;
   argv[2].assign(1, '1');
   argv.emplace(argv.begin() + 3, model::kPlaceholderKey);

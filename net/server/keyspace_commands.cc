@@ -6,6 +6,7 @@
 #include "net/server/flush_all.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 
@@ -17,16 +18,35 @@ namespace {
 void AddSizes(Backend* backend, std::vector<std::string> objects, int64_t sum, int sign,
               Answer answer) {
   if (objects.empty()) return std::move(answer)(Reply::Integer(std::max<int64_t>(sum, 0)));
-  Request request;
-  request.object = std::move(objects.back());
-  objects.pop_back();
-  request.commands.push_back(model::CountKeysOf(request.object));
-  backend->Submit(std::move(request), [=, answer = std::move(answer)](Result result) mutable {
-    if (result.outcome != Outcome::kOk)
-      return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
-    AddSizes(backend, std::move(objects), sum + sign * result.replies.at(0).integer, sign,
-             std::move(answer));
-  });
+  std::vector<Request> requests;
+  for (const std::string& object : objects)
+    requests.push_back({object, {model::CountKeysOf(object)}, {}});
+  auto add = [=, open = objects.size(), error = OptionalReply(), answer = std::move(answer)](
+                 size_t, Result result) mutable {
+    if (result.outcome == Outcome::kOk) {
+      sum += sign * result.replies.at(0).integer;
+    } else {
+      error = OutcomeError(result, backend->QuorumReachable());
+    }
+    if (--open == 0) std::move(answer)(error.value_or(Reply::Integer(std::max<int64_t>(sum, 0))));
+  };
+  SubmitAll(*backend, std::move(requests), std::move(add));
+}
+
+// Returns the objects of those databases from 1 to 15 whose keys Backend::CountKeys may include.
+std::vector<std::string> OtherDatabases(const NodeFacts& node, const BackendSnapshot& held) {
+  std::vector<std::string> objects;
+  for (uint32_t database = 1; database < kDatabases; ++database) {
+    const std::string& object = ObjectOfDatabase(database);
+    const bool may_exist =
+        node.data_formats.now >= kDataFormatOfAllDatabases || node.declarations.agreed.Uses(object);
+    // A new member may not have received the object yet.
+    if (held.databases.contains(database) ||
+        (may_exist &&
+         (node.holders.changed() || std::ranges::count(node.OrderOf(object), node.self) == 0)))
+      objects.push_back(object);
+  }
+  return objects;
 }
 
 }  // namespace
@@ -34,21 +54,18 @@ void AddSizes(Backend* backend, std::vector<std::string> objects, int64_t sum, i
 // Database 0 has those keys of the cluster that are in no other database.
 OptionalReply DbSize(ServerCall& call) {
   Backend* const backend = call.core.backend;
-  const uint32_t database = call.client.session().database;
-  std::vector<std::string> objects;
-  for (const std::string& object : call.core.node.declarations.agreed.names()) {
-    const uint32_t its = DatabaseOfObject(object);
-    if (database == 0 ? its != 0 : its == database) objects.push_back(object);
-  }
-  if (database != 0) {
-    AddSizes(backend, std::move(objects), 0, +1, call.client.Defer());
+  if (const uint32_t database = call.client.session().database; database != 0) {
+    AddSizes(backend, {ObjectOfDatabase(database)}, 0, +1, call.client.Defer());
     return std::nullopt;
   }
-  backend->CountKeys(
-      [backend, objects, answer = call.client.Defer()](std::optional<uint64_t> keys) mutable {
-        if (!keys.has_value()) return std::move(answer)(ClusterDownError());
-        AddSizes(backend, std::move(objects), static_cast<int64_t>(*keys), -1, std::move(answer));
-      });
+  backend->Snapshot([backend, node = &call.core.node,
+                     answer = call.client.Defer()](const BackendSnapshot& held) mutable {
+    backend->CountKeys([backend, objects = OtherDatabases(*node, held),
+                        answer = std::move(answer)](std::optional<uint64_t> keys) mutable {
+      if (!keys.has_value()) return std::move(answer)(ClusterDownError());
+      AddSizes(backend, std::move(objects), static_cast<int64_t>(*keys), -1, std::move(answer));
+    });
+  });
   return std::nullopt;
 }
 

@@ -157,7 +157,9 @@ void Server::SetDeclarations(const DeclarationStatus& status) {
     if (before.agreed == status.agreed) return;
     for (const auto& [id, client] : core.clients) {
       const std::optional<Session::Waits>& waits = client->session().waits;
-      if (waits.has_value() && !status.agreed.Uses(waits->object))
+      if (!waits.has_value() || status.agreed.Uses(waits->object)) continue;
+      if (DatabaseOfObject(waits->object) == 0 ||
+          core.node.data_formats.now < kDataFormatOfAllDatabases)
         core.backend->StopWaiting(waits->object, waits->number, /*with_error=*/true);
     }
   });

@@ -285,7 +285,7 @@ constexpr ServerCommand kCommands[] = {
     {"script", -2, "", kScripting, "2.6.0", "Commands about Lua scripts.", nullptr,
      kScriptCommands},
     {"select", 2, kQuick, kConnection, "1.0.0",
-     "Selects database 0, or one that is declared in single_objects.", Select},
+     "Selects a database from 0 to 15. Each one except 0 is one object.", Select},
     {"slowlog", -2, "", kServer, "2.2.12", "Commands about the slow log.", nullptr,
      kSlowLogCommands},
     {"spublish",

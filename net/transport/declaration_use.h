@@ -31,6 +31,7 @@ struct DeclarationUse final : ObjectGate::NodeState {
   }
 
   bool NeedsRecord() const override { return needs_record; }
+  uint32_t DataFormat() const override { return data_format; }
   uint64_t CountJoin() override {
     const uint64_t count = ++joins;
     if (reads_record) needs_record = true;
@@ -45,6 +46,8 @@ struct DeclarationUse final : ObjectGate::NodeState {
   std::atomic<bool> needs_record = false;
   // How often this process has become a member of a shard.
   std::atomic<uint64_t> joins = 0;
+  // The format of the data directory. This copy may lag behind for a second.
+  std::atomic<uint32_t> data_format = 0;
 };
 
 }  // namespace paxosstore

@@ -87,7 +87,7 @@ class JobQueues(ApplicationTest):
         self.wait_until(lambda: self.nodes.ask(3, ("ZCARD", "rq:finished:default")) == [self.enqueued])
 
     def stop_under_celery(self, *flags):
-        self.start_cluster("databases: 1")
+        self.start_cluster("")
         self.begin([sys.executable, PROGRAMS / "celery_jobs.py"],
                    [sys.executable, "-m", "celery", "--app", "celery_jobs", "worker", "--concurrency", "2", *flags], database=1)
         self.stop_under_load()
@@ -102,7 +102,7 @@ class JobQueues(ApplicationTest):
         self.restart_and_check()
 
     def test_sidekiq(self):
-        self.start_cluster("databases: 1")
+        self.start_cluster("")
         program = PROGRAMS / "sidekiq_jobs.rb"
         self.begin(["ruby", program], ["sidekiq", "--require", program], database=1)
         self.stop_under_load()

@@ -34,7 +34,7 @@ class Libraries(ApplicationTest):
         self.finish(self.start('prefixes: "b_"', "node", "bottleneck_check.js"))
 
     def test_django_redis(self):
-        self.finish(self.start("databases: 1", sys.executable, "django_check.py", database=1))
+        self.finish(self.start("", sys.executable, "django_check.py", database=1))
 
     def test_a_pipeline_of_redis_py(self):
         self.finish(self.start("databases: 0", sys.executable, "pipeline_check.py"))

@@ -20,7 +20,7 @@ sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, ".."
 from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes, Waiter  # noqa: E402
 
-DECLARED = 'single_objects { prefixes: "rq:" databases: 1 }'
+DECLARED = 'single_objects { prefixes: "rq:" }'
 
 
 def commands(text):
@@ -76,7 +76,7 @@ class SingleObjectsTest(unittest.TestCase):
             self.assertEqual(nodes.ask(3, *commands(text))[-1], expected, text)
         for text, error in (("RENAME rq:a b", "CROSSSLOT .* single_objects"), (f"{get} 1 rq:a b", "single_objects"),
                             ("WATCH rq:a; SELECT 1; MULTI; GET rq:a; EXEC", "CROSSSLOT"), ("MULTI; SELECT 1; EXEC", "EXECABORT"),
-                            ("SELECT 2", "databases: 2"), ("SELECT 1; COPY h g DB 0", "out of range")):
+                            ("SELECT 16", "out of range"), ("SELECT 1; COPY h g DB 0", "out of range")):
             self.assertRegex(str(nodes.try_once(3, *commands(text))[-1]), error)
         nodes.ask(1, *commands("HSET rq:h f 1; RPUSH rq:l a; ZADD rq:z 1 a"))
         for between, expected in (("HSET rq:other f 1; HGET rq:h f; INCR rq:a", ["PONG"]), ("HSET rq:h f 2; HSET rq:h f 1", None),
@@ -102,6 +102,27 @@ class SingleObjectsTest(unittest.TestCase):
         self.await_info(nodes, "db0:keys=1501,expires=0,avg_ttl=0", 1)
         for text, sizes in (("FLUSHDB", [0, 2500]), ("SET a v; SELECT 1; FLUSHDB", [1, 0]), ("SELECT 1; SET a v; FLUSHALL", [0, 0])):
             self.assertEqual(nodes.ask(1, *commands(text + "; SELECT 0; DBSIZE; SELECT 1; DBSIZE"))[-3::2], sizes, text)
+
+    def test_databases_need_no_declaration(self):
+        nodes = self.cluster("", count=6)
+        nodes.await_tokens()
+        for database in range(16):
+            self.assertEqual(nodes.try_once(1, ("SELECT", database)), ["OK"])
+            nodes.ask(database % 6 + 1, ("SELECT", database), ("FLUSHDB",), ("MSET", "a", database, "b", 1))
+        for number in nodes.numbers:
+            for database in range(16):
+                self.assertEqual(nodes.ask(number, ("SELECT", database), ("GET", "a"))[1], str(database))
+        for number in nodes.numbers:
+            deadline = time.monotonic() + TIMEOUT  # A replica counts a key when it learns that its entry is chosen.
+            while (size := nodes.ask(number, ("DBSIZE",))) != [2]:
+                self.assertLess(time.monotonic(), deadline, size)
+
+    def test_a_database_keeps_its_keys_when_its_declaration_is_removed(self):
+        nodes = self.cluster("single_objects { databases: 1 }", count=1)
+        nodes.ask(1, *commands("SELECT 1; SET a v"))
+        self.restart(nodes, "", 1)
+        self.await_info(nodes, "single_objects_state:agreed", 1)
+        self.assertEqual(nodes.ask(1, *commands("SELECT 1; GET a")), ["OK", "v"])
 
     def test_a_change_needs_all_members_and_hides_no_key(self):
         nodes = self.cluster("")
@@ -142,8 +163,7 @@ class SingleObjectsTest(unittest.TestCase):
         self.ctl("backup", f"[127.0.0.1]:{nodes.node(1).port}", file)  # IPv6 needs the brackets, but not every host has it.
         other = self.cluster("", count=1)
         restore = ("restore", f"127.0.0.1:{other.node(1).port}", file)
-        self.assertIn("databases: 1", self.ctl(*restore, code=2))
-        for databases in ("1", "[0, 1]"):
+        for databases in ("[]", "1", "[0, 1]"):
             self.assertEqual(other.ask(1, ("KEYS", "*")), [[]])
             self.restart(other, f"single_objects {{ databases: {databases} }}", 1)
             self.await_info(other, "single_objects_state:agreed", 1)

@@ -28,10 +28,10 @@ TEST_F(ServerTest, ConnectionCommandsAnswerAsRedisDoes) {
   EXPECT_TRUE(Says(*wire, "PING a b\r\n", "-ERR wrong number of arguments for 'ping' command\r\n"));
   EXPECT_TRUE(Says(*wire, "ECHO x\r\n", "$1\r\nx\r\n"));
   EXPECT_TRUE(Says(*wire, "SELECT 0\r\n", "+OK\r\n"));
-  EXPECT_TRUE(Says(*wire, "SELECT 1\r\n",
-                   "-ERR DB index is out of range: the nodes' configuration lacks single_objects { "
-                   "databases: 1 }\r\n"));
+  EXPECT_TRUE(
+      Says(*wire, "SELECT 15\r\nSELECT 16\r\n", "+OK\r\n-ERR DB index is out of range\r\n"));
   EXPECT_TRUE(Says(*wire, "SELECT x\r\n", "-ERR invalid DB index\r\n"));
+  EXPECT_TRUE(Says(*wire, "SELECT 0\r\n", "+OK\r\n"));
   EXPECT_TRUE(Says(*wire, "AUTH default x\r\n", "+OK\r\n"));
   EXPECT_TRUE(Says(*wire, "AUTH me x\r\n",
                    "-WRONGPASS invalid username-password pair or user is disabled.\r\n"));

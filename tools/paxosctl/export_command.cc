@@ -141,7 +141,8 @@ absl::StatusOr<int> Export(System& system, const ExportFlags& flags) {
       if (exported.output_failed) return absl::UnavailableError(kCannotWrite);
       // An object that the declarations have abandoned holds only unacknowledged writes. A minority
       // may not know the newest declarations.
-      if (!declared.Uses(object.name) && !flags.allow_minority) {
+      if (DatabaseOfObject(object.name) == 0 && !declared.Uses(object.name) &&
+          !flags.allow_minority) {
         if (model::CountKeys(object.state).count > 0) {
           PrintError(
               system,

@@ -14,7 +14,7 @@ namespace {
 // exist yet.
 constexpr const char* kConversations[] = {
     "PING > +PONG; PING a > $a; PING a b > -ERR wrong; ECHO > -ERR wrong; TIME > *2",
-    "SELECT 0 > +OK; SELECT 1 > -ERR DB; SELECT x > -ERR invalid; READONLY > +OK; QUIT > +OK",
+    "SELECT 0 > +OK; SELECT 16 > -ERR DB; SELECT x > -ERR invalid; READONLY > +OK; QUIT > +OK",
     "HELLO > *14; HELLO 2 SETNAME a > *14; CLIENT GETNAME > $a; RESET > +RESET",
     "HELLO 4 > -NOPROTO; HELLO x > -ERR; HELLO 3 x > -ERR Syntax; AUTH a b c > -ERR syntax",
     "NOSUCH a > -ERR unknown; GET > -ERR wrong; CLIENT NOSUCH > -ERR unknown; CLIENT HELP > *",
@@ -80,6 +80,8 @@ constexpr const char* kConversations[] = {
     "MSET @a 1 @b 1 @c 1 > +OK; SET @c 2 > +OK; TOUCH @a @b @c > :3; GETDEL @c > $2",
     "MSET @a 1 @b 1 > +OK; UNLINK @a @b @c > :2; EXISTS @a @b > :0; GET @b > _",
     "MULTI > +OK; INCR @ > +QUEUED; EXEC > *1; INCR @ > :2; GET @ > $2; DEL @ > :1",
+    // Each database has its own keys.
+    "SET @ 1 > +OK; SELECT 2 > +OK; GET @ > _; FLUSHDB > +OK; SELECT 0 > +OK; GETDEL @ > $1",
     // A transaction that does not run has no effect.
     "MULTI > +OK; SET @ 1 > +QUEUED; DISCARD > +OK; MULTI > +OK; EXEC > *0; GET @ > _",
     "WATCH {@}a {@}b > +OK; SET {@}b 1 > +OK; MULTI > +OK; DEL {@}b > +QUEUED; EXEC > _",

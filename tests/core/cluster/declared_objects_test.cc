@@ -81,6 +81,18 @@ TEST_F(ObjectGateTest, AWriteInFlightIsNotAcknowledgedOnceItsKeyIsPaused) {
   EXPECT_EQ(result.outcome, Outcome::kUnknown);
 }
 
+TEST_F(ObjectGateTest, AnUndeclaredDatabaseIsAlwaysListedButWrittenOnlyAfterTheUpgrade) {
+  EXPECT_FALSE(Admits("{db}2"));
+  use_.Learn(DeclarationUse::kBegun);
+  gate_.Follow(record_, 0);
+  EXPECT_FALSE(Admits("{db}2"));
+  Result result{Outcome::kOk, {model::Reply::Integer(3)}, {}, {}};
+  gate_.Review({"{db}2", {model::CountKeysOf("{db}2")}, {}}, result);
+  EXPECT_EQ(result.replies.at(0).integer, 3);
+  use_.data_format = kDataFormatOfAllDatabases;
+  EXPECT_TRUE(Admits("{db}2"));
+}
+
 TEST_F(ObjectGateTest, AnAbandonedObjectIsListedAsEmpty) {
   use_.Learn(DeclarationUse::kBegun);
   record_.agreed = QueueAndDatabase();
