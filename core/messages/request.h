@@ -38,8 +38,7 @@ struct RequestId {
   EntryId since;
   // True if the sender guarantees that no other attempt of this request has taken effect or ever
   // will. The replica then sets `since` to the object's current version. A client's first attempt
-  // may arrive after its retry, so a client's flag is ignored once the data format allows `token`
-  // (kDataFormatOfTokens).
+  // may arrive after its retry, so a client's flag is ignored.
   bool first = false;
   // A timestamp that bounds the request's age, so that any object can tell whether it would still
   // remember an earlier attempt. It is the cluster's time in Unix microseconds from before the

@@ -42,7 +42,8 @@ std::vector<StoreClient::Words> Named(const StoreClient::Name& name, bool again,
 
 // Returns whether this error ends a request without revealing the outcome of its earlier attempts.
 bool IsFinalRefusal(std::string_view error) {
-  return error.starts_with("ERR not done") || error.starts_with("NOAUTH");
+  return error.starts_with("ERR not done") || error.starts_with("NOAUTH") ||
+         error.starts_with("UNBLOCKED not done");
 }
 
 // Returns the node that an error such as "MOVED 3999 10.0.0.2:7001" names, or nullopt.

@@ -7,7 +7,8 @@
 // Each command gets a name (CLIENT ONCE, net/README.md), which the store keeps together with its
 // effect. When a reply is lost, the client retries at the next node under the same name, and gets
 // the original reply. The client itself fetches the tokens that names need. All keys of a command
-// must be in one object. The client follows the redirection MOVED.
+// must be in one object, and commands that cannot be named, such as PUBLISH, are refused. The
+// client follows the redirection MOVED.
 //
 // Blocking, and not thread-safe: each thread needs a client of its own.
 #ifndef PAXOSSTORE_NET_CLIENT_STORE_CLIENT_H_

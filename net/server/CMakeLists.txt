@@ -5,7 +5,7 @@ paxosstore_library(net_server PLANTED
           keyspace_commands.cc legacy_relay.cc login_budget.cc member_commands.cc metrics.cc monitoring.cc object_walk.cc
           outbox.cc outcome.cc page_selector.cc reach.cc scan_cursor.cc script_cache.cc script_commands.cc
           server_command_table.cc shard_backend.cc slow_log.cc subscribers.cc subscriptions.cc users.cc
-          channel_commands.cc count_sync.cc remote_counts.cc
+          channel_commands.cc command_guards.cc connection_blocking.cc count_sync.cc remote_counts.cc
           cluster_view.cc command_stats.cc connection_stats.cc metrics_page.cc metrics_text.cc stop_check.cc
   PLANTED_SOURCES connection.cc connection_drain.cc connection_output.cc fan_out.cc inbox.cc key_commands.cc key_scan.cc
           keyless_scripts.cc node_facts.cc permissions.cc relay.cc readiness.cc reply_queue.cc server.cc server_command.cc submit_all.cc

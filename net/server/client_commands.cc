@@ -298,7 +298,8 @@ OptionalReply ClientUnblock(ServerCall& call) {
     if (client == core.clients.end()) return 0;
     const std::optional<Session::Waits>& waits = client->second->session().waits;
     if (!waits.has_value()) return 0;
-    core.backend->StopWaiting(waits->object, waits->number, with_error);
+    // The object does not remember a cancellation, so a retry could contradict the answer nil.
+    core.backend->StopWaiting(waits->object, waits->number, with_error || waits->is_named_write);
     return 1;
   };
   return FromAllLoops(call, unblock, SumOfCounts);

@@ -11,6 +11,7 @@
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
+#include "net/server/command_guards.h"
 #include "net/server/connection_drain.h"
 #include "net/server/fan_out.h"
 #include "net/server/keyless_scripts.h"
@@ -51,10 +52,6 @@ bool LoadsStore(const ServerCommand& command) {
   constexpr std::string_view kNames[] = {"exec",  "watch",     "keys",     "scan",
                                          "hscan", "randomkey", "flushall", "flushdb"};
   return std::ranges::find(kNames, command.name) != std::end(kNames);
-}
-
-bool IsFailure(const Result& result) {
-  return result.outcome != Outcome::kOk || result.replies.at(0).kind == Reply::Kind::kError;
 }
 
 std::unique_ptr<PendingCommand> NewPending(ServerCore& core) {
@@ -227,12 +224,16 @@ void Connection::Run(std::vector<std::string>& argv) {
                        session_.address);
     return Close();
   }
+  PresumeFailure(session_, argv);
   if (core_->draining_since.has_value() && (output_ended_ || DrainRefusesCommands(*core_)))
     return Reject(argv[0], ShuttingDownError());
   DECISION(kWholeNode,
            "takes {} from connection {} (user: '{}', open replies: {}, behind a barrier: {})",
            argv[0], session_.id, session_.user, replies_.size(), after_barrier_);
   if (!MayRun(*core_, session_, argv)) return Reject(argv[0], RefuseCommand(*core_, session_));
+  if (session_.select_failed || session_.request_id.has_value()) {
+    if (auto error = GuardCommand(session_, argv)) return Reject(argv[0], *std::move(error));
+  }
   if (core_->shared->monitors > 0) NotifyMonitors(*core_, *this, argv);
   core_->shared->scripts.Resolve(argv);
   if (IsLimited(session_)) {
@@ -244,6 +245,7 @@ void Connection::Run(std::vector<std::string>& argv) {
     return Fill(Reserve(), session_.transaction.Queue(*core_, std::move(argv)));
   }
   if (session_.subscriptions > 0 && session_.protocol == 2 && !IsForListeners(argv[0])) {
+    if (FindServerCommand(argv[0]) == nullptr) session_.request_id.reset();
     return Reject(argv[0], OnlyForListenersError(argv[0]));
   }
   if (const ServerCommand* command = turned_away_ ? nullptr : FindServerCommand(argv[0])) {
@@ -306,6 +308,8 @@ void Connection::RunData(std::vector<std::string>& argv, Request& request) {
   model::Command& command = request.commands[0];
   if (auto reply = ParseClientCommand(*core_, argv, command)) {
     if (!model::HasMessages(*reply)) return Fill(Reserve(), *std::move(reply));
+    if (request.id.IsNamedByClient())
+      return Fill(Reserve(), CannotBeNamedError("a script that publishes and has no keys"));
     // A script without keys has run already, but its messages must follow the earlier commands.
     barrier_ = [this, held = *std::move(reply)]() mutable {
       PublishAttached(*core_, *this, /*is_repeat=*/false, held);
@@ -377,25 +381,6 @@ void Connection::Submit(Request& request) {
   core_->backend->Submit(std::move(request), std::move(done));
 }
 
-// Submits a blocking command. Later commands of the connection start after its reply.
-void Connection::SubmitWaiting(Request request) {
-  request.waiter = core_->shared->next_waiter++;
-  session_.waits = {request.object, request.waiter};
-  core_->backend->Submit(
-      std::move(request), [self = Ptr(this), ticket = Reserve(), counts = counts_](Result result) {
-        self->session_.waits.reset();
-        // The command may have been cancelled before its first read, so a null reply might be
-        // wrong.
-        if (self->input_ended_ && result.outcome == Outcome::kOk &&
-            result.replies.at(0).kind == Reply::Kind::kNullArray) {
-          result.replies[0] = Reply::Error("UNBLOCKED not done: the client has closed its side");
-        }
-        if (IsFailure(result)) ++counts->failed;
-        self->Finish(ticket, std::move(result));
-        if (!self->closed_) self->SchedulePump();
-      });
-}
-
 void Connection::Finish(ReplyQueue::Ticket ticket, Result&& result) {
   if (closed_) return;
   if (result.outcome == Outcome::kOk) return Fill(ticket, std::move(result.replies.at(0)));
@@ -459,11 +444,6 @@ void Connection::CloseIfDone() {
       output_bytes() == 0) {
     Close();
   }
-}
-
-void Connection::StopWaiting() {
-  if (!session_.waits.has_value()) return;
-  core_->backend->StopWaiting(session_.waits->object, session_.waits->number, /*with_error=*/false);
 }
 
 void Connection::Close() {

@@ -45,6 +45,7 @@ OptionalReply Select(ServerCall& call) {
   if (!index.has_value()) return Reply::Error("ERR invalid DB index");
   if (*index < 0 || *index >= kDatabases) return Reply::Error("ERR DB index is out of range");
   call.client.session().database = static_cast<uint32_t>(*index);
+  call.client.session().select_failed = false;
   return Reply::Ok();
 }
 

@@ -37,6 +37,11 @@ model::Reply OverloadedError();
 // Returns the error for a command that arrives while the server is shutting down.
 model::Reply ShuttingDownError();
 
+// Returns whether a request with one command is answered with an error.
+inline bool IsFailure(const Result& result) {
+  return result.outcome != Outcome::kOk || result.replies.at(0).kind == model::Reply::Kind::kError;
+}
+
 }  // namespace paxosstore::net
 
 #endif  // PAXOSSTORE_NET_SERVER_OUTCOME_H_

@@ -74,7 +74,8 @@ void WarnIfWithoutPassword(const ServerCore& core, const std::string& host) {
 
 void SetUser(const ServerCore& core, Session& session, const std::string& name) {
   if (name != session.user) {  // The id and the raised limits belong to the previous user.
-    session.request_id.reset();
+    // An invalid id makes the next command fail, instead of running without a name.
+    if (session.request_id.has_value()) session.request_id = RequestId();
     session.restores = false;
   }
   session.user = name;

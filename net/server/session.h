@@ -33,6 +33,8 @@ struct Session {
   // The RESP version that the client uses: 2 or 3.
   int protocol = 2;
   uint32_t database = 0;  // the database that SELECT has chosen
+  // Whether the last SELECT has failed, so that commands on keys are refused.
+  bool select_failed = false;
   Replies replies = Replies::kOn;
   Transaction transaction;
   // Identifies the blocking command (such as BLPOP) in which the client waits. No other command of
@@ -41,10 +43,12 @@ struct Session {
     std::string object;
     // The id of the blocked request (Request::waiter), by which it can be cancelled.
     uint64_t number;
+    // Whether the command may write and has an id from CLIENT ONCE.
+    bool is_named_write = false;
   };
   std::optional<Waits> waits;
   // The id, set by CLIENT ONCE, by which the store recognizes a retry of the next data command or
-  // EXEC; nullopt if none is set.
+  // EXEC; nullopt if none is set. It has the client 0 if CLIENT ONCE has failed.
   std::optional<RequestId> request_id;
   size_t subscriptions = 0;  // number of subscribed channels and patterns
   // True after CLUSTER RESTORE, which raises the size limits of the connection's requests.
@@ -65,6 +69,7 @@ struct Session {
     name.clear();
     protocol = 2;
     database = 0;
+    select_failed = false;
     replies = Replies::kOn;
     transaction = {};
     request_id.reset();

@@ -7,6 +7,7 @@
 #include "core/base/planted_bug.h"
 #include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
+#include "net/server/command_guards.h"
 #include "net/server/outcome.h"
 #include "net/server/script_messages.h"
 #include "net/server/server_command.h"
@@ -172,6 +173,9 @@ OptionalReply Exec(ServerCall& call) {
   }
   if (transaction.watch_failed)
     return Reply::Error("EXECABORT Transaction discarded because WATCH has failed.");
+  if (id.IsNamedByClient()) {
+    if (auto error = CheckNamedTransaction(transaction, call.core.node)) return error;
+  }
   const std::optional<std::string> object = transaction.CommonObject(call.core.node);
   if (!object.has_value()) return CrossSlotError();
   Request request;

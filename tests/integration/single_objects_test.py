@@ -124,6 +124,17 @@ class SingleObjectsTest(unittest.TestCase):
         self.await_info(nodes, "single_objects_state:agreed", 1)
         self.assertEqual(nodes.ask(1, *commands("SELECT 1; GET a")), ["OK", "v"])
 
+    def test_a_failed_select_leaves_the_connection_without_a_database(self):
+        nodes = self.cluster("", count=1)
+        nodes.ask(1, ("SET", "a", "v"))
+        for select in ("SELECT 16", "SELECT x", "SELECT", "MULTI; SELECT 1; EXEC"):
+            for command in ("FLUSHDB", "FLUSHALL", "DEL a", "GET a", "KEYS *", "SCAN 0", "HSCAN a 0", "RANDOMKEY", "DBSIZE",
+                            "WATCH a", "MULTI; DEL a; EXEC"):
+                for repair in ("SELECT 0", "RESET"):
+                    refused, _, value = nodes.try_once(1, *commands(f"{select}; {command}; {repair}; GET a"))[-3:]
+                    self.assertRegex(str(refused), "last SELECT|EXECABORT", (select, command))
+                    self.assertEqual(value, "v")
+
     def test_a_change_needs_all_members_and_hides_no_key(self):
         nodes = self.cluster("")
         nodes.ask(1, ("SET", "rq:old", "v"))

@@ -29,6 +29,7 @@ These differences from Redis concern several commands:
 
 - **Pipelines** keep their order within each object. Commands on different objects run side by side, so other clients may
   see the later one first. For all clients that send before they read, a node holds up to 256 MiB of commands.
+- **After a failed `SELECT`,** the connection refuses commands on keys until a `SELECT` succeeds, or until `RESET`.
 - **A subscriber is disconnected** when its node finds that messages from another node are missing, or loses its majority.
   Without a majority, `SUBSCRIBE`, `PSUBSCRIBE` and `SSUBSCRIBE` answer `CLUSTERDOWN` ([details](OPERATIONS.md#pubsub)).
 - **`PUBLISH`, `SPUBLISH` and `PUBSUB` count the subscribers of all nodes**, as if the cluster were one Redis server
@@ -52,7 +53,7 @@ These differences from Redis concern several commands:
 - **The messages of a script or transaction** are sent by the client's node, once the entry is chosen. So `PUBLISH` in a script
   returns 0. A script can publish up to 10 MiB. If the reply is `UNKNOWN` or that node crashes, the writes may take effect
   without the messages. A retry with `CLIENT ONCE` that finds its writes done sends no messages. A script without keys,
-  and a transaction without writes, are not remembered, so their retries publish again. Messages count as part of a remembered reply,
+  and a transaction without writes, are not remembered, so `CLIENT ONCE` refuses them if they publish. Messages count as part of a remembered reply,
   so large ones make the object forget requests sooner.
 - **A script that one of this store's limits ends has no effect.** Inside `MULTI` its reply is the error, and the other
   commands take effect. This includes a script that ends at a key of another `{tag}`, or at a command such as `DBSIZE`

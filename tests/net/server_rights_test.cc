@@ -163,7 +163,10 @@ TEST_F(RightsTest, UsersDoNotShareRequestIds) {
   EXPECT_EQ(id_of("app"), id_of("app"));
   EXPECT_EQ((std::set<uint64_t>{0, 7, id_of("app"), id_of("writer")}).size(), 4u);
   EXPECT_EQ(id_of("app", "INCR other\r\n"), 0u);
-  EXPECT_EQ(id_of("root", "AUTH app pw\r\n"), 0u);
+  const size_t submitted = backend_.clients.size();
+  id_of("root", "AUTH app pw\r\n");
+  EXPECT_EQ(backend_.clients.size(), submitted)
+      << "it must run neither under that id nor without one";
 }
 
 TEST_F(RightsTest, OnlyAdministratorsSeeTheConnectionsOfOtherUsers) {

@@ -123,9 +123,7 @@ bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
 }
 
 void Requests::Submit(Request&& request, ResultFn&& done) {
-  const bool has_tokens = core_->seam.store->data_format() >= kDataFormatOfTokens;
-  if (request.id.IsNamedByClient() && has_tokens && !PLANTED_BUG(kLateFirstAttemptActs))
-    request.id.first = false;
+  if (request.id.IsNamedByClient() && !PLANTED_BUG(kLateFirstAttemptActs)) request.id.first = false;
   // During an upgrade, no messages are attached to a reply that is remembered for retries. The
   // retry might reach an older node, which would send the attachment to the client as part of the
   // reply.

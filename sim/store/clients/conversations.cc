@@ -81,7 +81,10 @@ constexpr const char* kConversations[] = {
     "MSET @a 1 @b 1 > +OK; UNLINK @a @b @c > :2; EXISTS @a @b > :0; GET @b > _",
     "MULTI > +OK; INCR @ > +QUEUED; EXEC > *1; INCR @ > :2; GET @ > $2; DEL @ > :1",
     // Each database has its own keys.
-    "SET @ 1 > +OK; SELECT 2 > +OK; GET @ > _; FLUSHDB > +OK; SELECT 0 > +OK; GETDEL @ > $1",
+    "SET @ 1 > +OK; SELECT 2 > +OK; DBSIZE > :0; DEL @ > :0; SELECT 0 > +OK; GETDEL @ > $1",
+    "SELECT 16 > -ERR DB; SET @ 1 > -ERR not done; KEYS @ > -ERR not done",
+    "CLIENT ONCE 1 1 > +OK; PUBLISH @ a > -ERR not done",
+    "WATCH @ > +OK; CLIENT ONCE 1 1 > +OK; MULTI > +OK; DEL @ > +QUEUED; EXEC > -ERR not done",
     // A transaction that does not run has no effect.
     "MULTI > +OK; SET @ 1 > +QUEUED; DISCARD > +OK; MULTI > +OK; EXEC > *0; GET @ > _",
     "WATCH {@}a {@}b > +OK; SET {@}b 1 > +OK; MULTI > +OK; DEL {@}b > +QUEUED; EXEC > _",

@@ -77,17 +77,18 @@ TEST(Evaluator, ARequestMayExpireThatIsOlderThanWhatIsRemembered) {
   EXPECT_EQ(replica.AskAndExchange("INCR n", young), "(integer) 4");
 }
 
-TEST(Evaluator, AFirstAttemptNeedsNoVersionUntilThereAreTokens) {
+TEST(Evaluator, ARequestActsOnceEvenBeforeThereAreTokens) {
   ServingReplica replica(WindowOfTwo());
   replica.data_format = kDataFormatOfTokens - 1;
   EXPECT_EQ(replica.requests.queue.Token(), 0u);
   EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(9, 1)), "refused")
       << "older nodes could not read it";
-  for (uint64_t client = 1; client <= 5; ++client) {
+  for (uint64_t client = 1; client <= 3; ++client) {
     const RequestId first{ClientId(client), 1, EntryId(), true};
     EXPECT_EQ(replica.AskAndExchange("INCR n", first), "(integer) " + std::to_string(client));
   }
-  EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(5, 1)), "(integer) 5") << "sent again";
+  EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(3, 1)), "(integer) 3") << "sent again";
+  EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(1, 0)), "expired") << "a late first attempt";
   EXPECT_EQ(replica.AskAndExchange("INCR n", Numbered(1, 1)), "expired") << "sent again, too late";
 }
 
