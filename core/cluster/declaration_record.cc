@@ -32,6 +32,10 @@ std::string Encode(const DeclarationRecord& record) {
   }
   PutVarint(out, record.paused.size());
   for (const NodeId node : record.paused) PutVarint(out, node.value());
+  for (const auto& [object, floor] : record.token_floors) {
+    PutBytes(out, object);
+    PutVarint(out, floor);
+  }
   return out;
 }
 
@@ -47,6 +51,11 @@ std::optional<DeclarationRecord> DecodeDeclarationRecord(std::string_view bytes)
   }
   for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left)
     record.paused.emplace(in.Varint32());
+  while (in.ok() && !in.rest().empty()) {
+    const std::string object(in.Bytes());
+    if (!object.starts_with(kPrefixMarker)) return std::nullopt;
+    record.token_floors[object] = in.Varint();
+  }
   if (Encode(record) != bytes) return std::nullopt;
   return record;
 }

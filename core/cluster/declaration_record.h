@@ -8,6 +8,7 @@
 //   0, or 1 and the next objects in the same form
 //   the number of requests, and for each its node and its checksum
 //   the number of paused nodes, and their ids
+//   up to the end, for each token floor the name of its object and its value
 #ifndef PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
 #define PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
 
@@ -23,6 +24,9 @@
 
 namespace paxosstore {
 
+// The first data format in which the record may have token floors.
+inline constexpr uint32_t kDataFormatOfTokenFloors = 15;
+
 struct DeclarationRecord {
   // Every write increments the revision, so that a delayed write cannot succeed.
   uint64_t revision = 0;
@@ -33,6 +37,10 @@ struct DeclarationRecord {
   std::map<NodeId, uint32_t> requests;
   // The members that have stopped serving the keys that the change to `next` would move.
   std::set<NodeId> paused;
+  // For the object of each prefix that was added or removed, the largest token (RequestId::token)
+  // of a request on its keys that may have taken effect before. Their new objects do not remember
+  // it.
+  std::map<std::string, uint64_t> token_floors = {};
   friend bool operator==(const DeclarationRecord&, const DeclarationRecord&) = default;
 };
 

@@ -1,5 +1,6 @@
 #include "core/cluster/object_gate.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/decision.h"
@@ -40,6 +41,21 @@ const char* ObjectGate::FindRefusal(const Request& request) const {
     return is_used || !will_be_used ? nullptr : kDeclarationsNotAgreed;
   return is_used && (will_be_used || PLANTED_BUG(kMovingKeysServed)) ? nullptr
                                                                      : kDeclarationsNotAgreed;
+}
+
+std::optional<Result> ObjectGate::Expiration(const Request& request) const {
+  if (!record_.has_value() || !request.id.IsNamedByClient() || !MayWrite(request))
+    return std::nullopt;
+  const std::string& object = request.object;
+  Result expired{Outcome::kExpired, {}, EntryId(), {}};
+  for (const auto& [changed, floor] : record_->token_floors) {
+    const std::string_view prefix = std::string_view(changed).substr(kPrefixMarker.size());
+    if (IsDeclaredObject(object) ? object == changed : object.starts_with(prefix))
+      expired.token = std::max(expired.token, floor + 1);
+  }
+  if (request.id.token >= expired.token) return std::nullopt;
+  expired.reason = "the request may be older than the last change of single_objects";
+  return expired;
 }
 
 void ObjectGate::Correct(const Request& request, Result& result) const {

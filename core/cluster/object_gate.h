@@ -33,6 +33,9 @@ class ObjectGate {
   const char* Refusal(const Request& request) const {
     return node_->NeedsRecord() || request.object[0] == '{' ? FindRefusal(request) : nullptr;
   }
+  // Returns the result for a named write that may have taken effect while its keys belonged to
+  // another object, or else nullopt.
+  std::optional<Result> Expiration(const Request& request) const;
   // Replaces a successful `result` that must not be shown, because the declarations have changed or
   // become known since its request began.
   void Review(const Request& request, Result& result) const {

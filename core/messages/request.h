@@ -15,6 +15,10 @@
 
 namespace paxosstore {
 
+// A token that is further ahead of the cluster's time is not accepted. It would raise the token
+// floor above the tokens of all honest clients.
+inline constexpr uint64_t kTokenAheadMaxUs = 1'000'000;
+
 // Identifies a request over all its attempts, at any replica. An anonymous request (client 0) is
 // tried once. If its client repeats it, it may take effect twice.
 //

@@ -3,6 +3,7 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "core/base/check.h"
@@ -176,11 +177,8 @@ void DeclarationAgreement::ContinueChange() {
   if (*record_.next != config_->single_objects)
     return EndChange(absl::AbortedError("this node's file differs"));
   if (!pace_.change_seen.has_value()) pace_.change_seen = Now();
-  if (!record_.paused.contains(config_->self) && has_marker_ && context_.unready().empty()) {
-    DeclarationRecord record = record_;
-    record.paused.insert(config_->self);
-    return Write(std::move(record));
-  }
+  if (!record_.paused.contains(config_->self) && has_marker_ && context_.unready().empty())
+    return EnterPause();
   const auto wait = [this] {
     if (Now() - *pace_.change_seen < kAllPauseWithin) return ReadLater();
     EndChange(absl::UnavailableError("not all members have answered"));
@@ -197,11 +195,33 @@ void DeclarationAgreement::ContinueChange() {
       });
 }
 
+void DeclarationAgreement::EnterPause() {
+  context_.backend->Snapshot([this](const net::BackendSnapshot& held) {
+    // The members of a new cluster store nothing but the record, so no request has taken effect.
+    const bool is_new = context_.is_first_start && held.shards.stored_objects <= 1;
+    context_.backend->Token([this, is_new](uint64_t now) {
+      DeclarationRecord record = record_;
+      record.paused.insert(config_->self);
+      std::vector<std::string> changed;
+      if (!is_new && use_.data_format >= kDataFormatOfTokenFloors)
+        std::ranges::set_symmetric_difference(record.agreed.names(), record.next->names(),
+                                              std::back_inserter(changed));
+      for (const std::string& object : changed) {
+        if (DatabaseOfObject(object) != 0) continue;
+        uint64_t& floor = record.token_floors[object];
+        floor = std::max(floor, now + kTokenAheadMaxUs);
+      }
+      Write(std::move(record));
+    });
+  });
+}
+
 void DeclarationAgreement::EndChange(const absl::Status& verdict) {
   DECISION(kWholeNode, "ends the change to the declarations {}: {}", ToString(*record_.next),
            verdict);
   DeclarationRecord record;
   record.agreed = verdict.ok() ? *record_.next : record_.agreed;
+  record.token_floors = record_.token_floors;
   Write(std::move(record));
 }
 

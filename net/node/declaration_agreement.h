@@ -43,6 +43,8 @@ class DeclarationAgreement {
     const AddressBook* book = nullptr;
     // Returns the nodes that prevent a change: members that are down, and older versions.
     std::function<std::set<NodeId>()> unready;
+    // Whether the node has started on an empty data directory.
+    bool is_first_start = false;
   };
 
   // All pointers, also those of the context, must stay valid while the node runs.
@@ -68,6 +70,8 @@ class DeclarationAgreement {
   void TakeNextStep();
   void RequestChange();
   void ContinueChange();
+  // Enters into the record that this member has paused, and raises the token floors.
+  void EnterPause();
   // Commits the change in progress if `verdict` is OK, and otherwise cancels it.
   void EndChange(const absl::Status& verdict);
   void NoteSearch(const absl::Status& verdict, Instant began);

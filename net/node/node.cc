@@ -171,7 +171,8 @@ void Node::OnShardReady(Incarnation incarnation) {
         std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices, config_.shard));
   }
   declarations_.Start({&home(), backends_.front().get(), server_.get(), &placement_, &book_,
-                       [this] { return NodesUnreadyForDeclarations(); }});
+                       [this] { return NodesUnreadyForDeclarations(); },
+                       shards_.incarnation <= Incarnation(1)});
   LeaveIfRemoved();
   JoinThenServe();
 }

@@ -156,6 +156,20 @@ class SingleObjectsTest(unittest.TestCase):
         nodes.ask(1, ("DEL", "rq:new"))
         self.await_info(nodes, "single_objects:{ }", 1, 2, 3)
 
+    def test_a_named_request_does_not_act_again_at_the_new_object(self):
+        nodes = self.cluster("", count=1)
+        for client, settings in enumerate((DECLARED, ""), start=1):
+            once = ["CLIENT", "ONCE", client, 1, *nodes.ask(1, ("CLIENT", "TOKEN"))]
+            if offered := re.search(r"use token (\d+)", str(nodes.try_once(1, once, ("RPUSH", "rq:jobs", "a"))[1])):
+                once[-1] = offered[1]
+            nodes.ask(1, once, ("RPUSH", "rq:jobs", "a"))
+            self.assertEqual(nodes.ask(1, ("LPOP", "rq:jobs")), ["a"])
+            self.restart(nodes, settings, 1)
+            self.await_info(nodes, "single_objects_state:agreed", 1)
+            _, retry, length = nodes.try_once(1, (*once, "AGAIN"), ("RPUSH", "rq:jobs", "a"), ("LLEN", "rq:jobs"))
+            self.assertEqual(length, 0)
+            self.assertIn("UNKNOWN not done", str(retry))
+
     def test_a_change_ends_commands_that_wait_at_the_old_object(self):
         nodes = self.cluster("", count=1)
         nodes.ask(1, ("SET", "rq:", "v"))

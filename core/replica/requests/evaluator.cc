@@ -55,10 +55,6 @@ void Evaluator::ForgetChanges(Object& object) {
 
 namespace {
 
-// A token that is further ahead of the cluster's time is not accepted. It would raise the token
-// floor above the tokens of all honest clients.
-constexpr uint64_t kTokenAheadMaxUs = 1'000'000;
-
 // Whether a watched key is also compared by version. The version belongs to the whole object, so a
 // string that shares its object with other keys is compared by value alone. A collection needs the
 // version, because its head does not show whether its elements have changed.

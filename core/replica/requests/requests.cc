@@ -144,6 +144,12 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
   if (group == nullptr) return refuse(kGivenAway);
   if (const ObjectGate* const gate = core_->seam.gate) {
     if (const char* const why = gate->Refusal(request)) return refuse(why);
+    if (std::optional<Result> expired = gate->Expiration(request)) {
+      return core_->seam.executor->Post(
+          [done = std::move(done), result = *std::move(expired)]() mutable {
+            std::move(done)(std::move(result));
+          });
+    }
   }
   if (queue.size() >= core_->options.queue_total_max) {
     return refuse("too many requests are waiting on this shard");
