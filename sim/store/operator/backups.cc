@@ -13,7 +13,7 @@ constexpr char kBackupFile[] = "keys.backup";
 
 }  // namespace
 
-std::optional<TakenBackup> TakeBackup(OperatorDesk& desk) {
+std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
   NodeCluster& cluster = desk.cluster();
   const auto is_old = [&](NodeId node) { return PlaysOldVersion(cluster, node); };
   if (std::ranges::any_of(cluster.nodes(), is_old)) return std::nullopt;
@@ -28,6 +28,10 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk) {
   const uint32_t count =
       random.Below(3) == 2 && has_room ? 300 * std::min(cluster.world().shards, 2u) : 28;
   TakenBackup backup{{}, KeyBatch::Write(desk, count)};
+  if (is_quiet) {
+    KeySpace::AddUnusualKeys(desk);
+    backup.all_keys = KeySpace::Read(desk, "before `backup`");
+  }
   bool kills = random.Below(3) == 2;
   const bool is_taken = Insist(desk, "take a backup", [&] {
     OperatorDesk::Invocation invocation{
@@ -54,6 +58,7 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk) {
 void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
   NodeCluster& cluster = desk.cluster();
   const Instant start = cluster.now();
+  if (backup.all_keys.has_value()) backup.all_keys->Destroy(desk);
   backup.keys.Destroy(desk);
   const auto run = [&](std::optional<Duration> kill_after) {
     return desk.Run({{"restore", DrawMemberAddress(desk), WorkPath(kBackupFile)},
@@ -61,20 +66,16 @@ void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
                      kill_after});
   };
   if (desk.Draw("operator's restore").Below(3) == 2) run(DrawKillTime(desk));
-  // A transaction of `restore` has up to 1 MiB. Only a scenario can set a size limit below that.
-  const bool has_small_limit = cluster.world().shard.object_bytes_max < (1 << 20);
-  bool exceeds_limit = false;
   const bool has_ended = Insist(desk, "restore a backup", [&] {
     const OperatorDesk::Outcome outcome = run(std::nullopt);
-    exceeds_limit = has_small_limit && outcome.code == 2 &&
-                    outcome.errors.find("would hold more than") != std::string::npos;
-    if (exceeds_limit) return absl::OkStatus();
     if (outcome.code != 0 && NothingHinders(cluster, start))
       cluster.judge().Fail(kCommandsSucceedName, "`restore` ends with " + Describe(outcome));
     return StatusOf(outcome);
   });
-  if (has_ended && !exceeds_limit)
-    backup.keys.Verify(desk, kCopiesAreCompleteName, "after `backup` and `restore`");
+  if (!has_ended) return;
+  const std::string occasion = "after `backup` and `restore`";
+  backup.keys.Verify(desk, kCopiesAreCompleteName, occasion);
+  if (backup.all_keys.has_value()) backup.all_keys->Verify(desk, occasion);
 }
 
 }  // namespace paxosstore::sim

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "sim/store/operator/key_batch.h"
+#include "sim/store/operator/key_space.h"
 #include "sim/store/operator/operator_desk.h"
 
 namespace paxosstore::sim {
@@ -13,12 +14,15 @@ namespace paxosstore::sim {
 struct TakenBackup {
   std::string contents;  // the bytes of the backup file
   KeyBatch keys;         // keys that were acknowledged just before the backup began
+  // All keys of the cluster, if nothing was written during the backup.
+  std::optional<KeySpace> all_keys = {};
 };
 
 // Writes keys and takes a backup, while other procedures may run. Returns nullopt if a node plays
-// a version without backups, or the run has failed.
-std::optional<TakenBackup> TakeBackup(OperatorDesk& desk);
-// Destroys the operator's keys of `backup`, restores it, and requires them to be back. It rolls the
+// a version without backups, or the run has failed. `is_quiet` says that the faults, the clients
+// and all other procedures have ended.
+std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet = false);
+// Destroys the known keys of `backup`, restores it, and requires them to be back. It rolls the
 // clients' keys back too. REQUIRES: the faults and the clients have ended.
 void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup);
 

@@ -9,6 +9,7 @@
 
 #include "absl/strings/str_join.h"
 #include "sim/store/operator/key_batch.h"
+#include "sim/store/operator/key_space.h"
 #include "sim/store/operator/node_control.h"
 #include "sim/store/operator/procedure_steps.h"
 #include "sim/store/operator/slot_holders.h"
@@ -53,19 +54,23 @@ bool AreFoldersIntact(NodeCluster& cluster, uint64_t starts, NodeId stopped = {}
                              [&](NodeId node) { return node == stopped || cluster.serving(node); });
 }
 
-// Half of the time, stops one of `sources`, so that its directory misses the next writes. Returns
-// that node and its command (DisableNode).
-std::optional<std::pair<NodeId, Computer::Command>> MaybeStopOneOf(
-    OperatorDesk& desk, const std::vector<NodeId>& sources) {
+// A node that the operator has stopped, and its command (DisableNode).
+using StoppedNode = std::optional<std::pair<NodeId, Computer::Command>>;
+
+StoppedNode StopIfServing(OperatorDesk& desk, NodeId node) {
   NodeCluster& cluster = desk.cluster();
-  RandomStream random = desk.Draw("operator's stale directory");
-  if (sources.size() < 2 || random.Below(2) == 0) return std::nullopt;
-  const NodeId node = sources[random.Below(sources.size())];
   if (!cluster.serving(node)) return std::nullopt;
   cluster.status().Disturb();
   Computer::Command command = DisableNode(cluster, node);
   StopNode(desk, node);
   return std::pair(node, std::move(command));
+}
+
+// Half of the time, stops one of `sources`, so that its directory misses the next writes.
+StoppedNode MaybeStopOneOf(OperatorDesk& desk, const std::vector<NodeId>& sources) {
+  RandomStream random = desk.Draw("operator's stale directory");
+  if (sources.size() < 2 || random.Below(2) == 0) return std::nullopt;
+  return StopIfServing(desk, sources[random.Below(sources.size())]);
 }
 
 // Judges `export` of the intact directories of a majority, which were copied after `keys` were
@@ -182,6 +187,15 @@ void RecoverNewCluster(OperatorDesk& desk) {
   const bool has_majority = HasZones(cluster.world()) || random.Below(3) != 2;
   if (!has_majority) sources.resize(1);
   const PlannedOperation planned(cluster);
+  // A single source misses these writes, and may then copy their elements without their entries.
+  auto away =
+      has_majority || members.size() < 3 ? std::nullopt : StopIfServing(desk, sources.front());
+  KeySpace::AddUnusualKeys(desk);
+  if (away.has_value()) {
+    EnableNode(desk, away->first, std::move(away->second));
+    if (!InsistOnHealth(desk)) return;
+  }
+  const KeySpace all_keys = KeySpace::Read(desk, "before `recover`");
   MaybeStopOneOf(desk, sources);
   const KeyBatch keys = KeyBatch::Write(desk, 28);
   // The directories of nodes without slots add nothing, and must do no harm.
@@ -209,11 +223,15 @@ void RecoverNewCluster(OperatorDesk& desk) {
     file.nodes.push_back({node, cluster.HostOf(node), ""});
     ids.push_back(ToString(node));
   }
-  const OperatorDesk::Invocation recover =
+  OperatorDesk::Invocation recover =
       WithFolders(cluster,
                   {"recover", "--nodes", absl::StrJoin(ids, ","), "--cluster", file.cluster, "--to",
                    WorkPath("new"), "--yes"},
                   sources);
+  // A single source may also have lost the files of an engine.
+  if (!has_majority && random.Below(2) == 0)
+    std::erase_if(recover.files,
+                  [](const auto& one) { return one.first.find("/lsm-") != std::string::npos; });
   const OperatorDesk::Outcome outcome = desk.Run(recover);
   // The exit code 1 says that some data is incomplete, which the nodes cannot repair. A healthy
   // cluster has none, but one directory alone may lack the newest elements of an object.
@@ -232,8 +250,11 @@ void RecoverNewCluster(OperatorDesk& desk) {
     cluster.InstallNode(node);
     StartNode(desk, node);
   }
-  if (outcome.code != 0 || !InsistOnHealth(desk)) return;
-  if (has_majority) keys.Verify(desk, kCopiesAreCompleteName, "after `recover` from a majority");
+  if (!InsistOnHealth(desk)) return;
+  // A minority may lack writes, but each key has to be consistent in itself.
+  if (!has_majority) return static_cast<void>(KeySpace::Read(desk, "after `recover`"));
+  keys.Verify(desk, kCopiesAreCompleteName, "after `recover` from a majority");
+  all_keys.Verify(desk, "after `recover` from a majority", keys.prefix());
 }
 
 }  // namespace paxosstore::sim

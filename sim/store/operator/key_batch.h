@@ -21,6 +21,8 @@ class KeyBatch {
   static KeyBatch Write(OperatorDesk& desk, uint32_t count = 14);
   // Returns true if all writes were acknowledged.
   bool complete() const { return complete_; }
+  // Returns the beginning of the names of all keys that Write has tried.
+  const std::string& prefix() const { return prefix_; }
 
   // Reads all keys, at the node `only` if it is set, and retries as Insist does. If a value or an
   // expiry time is wrong, fails `oracle` with a text that begins with `occasion`.

@@ -214,10 +214,12 @@ void Procedures::BeginNamed(const Fault& fault) {
 void Procedures::RunFinal() {
   desk_->Begin("the final procedures", /*exclusive=*/true, [&desk = *desk_, work = final_] {
     desk.WaitUntil([&] { return work->unfinished == 0; }, ::paxsim::kForever);
-    // Some runs also back up the layout that their procedures have left.
-    if (work->has_begun && desk.Draw("operator's last backup").Below(5) == 4) {
-      if (std::optional<TakenBackup> backup = TakeBackup(desk))
-        work->backups.push_back(*std::move(backup));
+    // Some runs also back up all that their clients and procedures have left. That backup is
+    // restored first, because older ones bring deleted keys back.
+    if (!work->backups.empty() ||
+        (work->has_begun && desk.Draw("operator's last backup").Below(5) == 4)) {
+      if (std::optional<TakenBackup> backup = TakeBackup(desk, /*is_quiet=*/true))
+        work->backups.insert(work->backups.begin(), *std::move(backup));
     }
     for (const TakenBackup& backup : work->backups)
       RunCounted(desk, "restore", [&] { RestoreBackup(desk, backup); });
