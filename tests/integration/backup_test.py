@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 """usage: backup_test.py PATH/TO/paxosstored PATH/TO/paxosctl
 
-`paxosctl backup`, `restore` and `export` on real nodes.
+`paxosctl backup`, `restore`, `export` and `recover` on real nodes.
 """
 
+import json
 import os
 import pathlib
 import shutil
@@ -29,6 +30,21 @@ WRITES = """SET %s v PXAT 9999999999999; HSET %h f v g w; PEXPIREAT %h 999999999
     TABLE.CREATE %t id INT64 KEY who TEXT NOT NULL INDEX paid BOOL; TABLE.UPSERT %t id 7 who NULL; TABLE.CREATE %none id BYTES KEY"""
 READS = """GET %s; PEXPIRETIME %s; HGETALL %h; PEXPIRETIME %h; LRANGE %l 0 -1; PEXPIRETIME %l; SMEMBERS %set
     ZRANGE %z 0 -1 WITHSCORES; XINFO STREAM %x FULL; XINFO STREAM %empty FULL; TABLE.DESCRIBE %t; TABLE.SCAN %t; TABLE.DESCRIBE %none"""
+
+# Scripts that make what no single command of a client can. `long(n, c)` is a string of n million bytes.
+LARGEST = [("hash", "call('HSET', key, 'f', long(16.7, 'v'))"), ("set", "call('SADD', key, long(11, 'm'))"),
+           ("stream", "call('XADD', key, '1-1', 'f', long(11, 'v'))"),
+           # The second key of a restored object is written together with the first.
+           ("{two}a", "call('MSET', '{two}y', 1, '{two}z', 1)"), ("{two}a", "call('SET', key, long(9, 'a'))"),
+           ("{two}b", "call('SET', key, long(11, 'b'))"),
+           # A restored element is written together with its key's name, and a row with its index entry.
+           ("{name}", "call('RPUSH', key, long(7, 'v'))"), ("{name}", "call('RENAME', key, key .. long(11, 'k'))"),
+           ("table", "call('TABLE.CREATE', key, 'id', 'INT64', 'KEY', 'a', 'TEXT', 'INDEX', 'b', 'TEXT')"),
+           ("table", "call('TABLE.UPSERT', key, 'id', 1, 'a', long(6, 'a'))"),
+           ("table", "call('TABLE.UPSERT', key, 'id', 1, 'b', long(6, 'b'))")]
+LUA_NAMES = "local call, key = redis.call, KEYS[1] local function long(n, c) return c:rep(1000):rep(n * 1000) end "
+LARGEST_READS = [("HGETALL", "hash"), ("SMEMBERS", "set"), ("XRANGE", "stream", "-", "+"), ("MGET", "{two}a", "{two}b"), ("TABLE.SCAN", "table"),
+                 ("EVAL", LUA_NAMES + "return call('LRANGE', key .. long(11, 'k'), 0, -1)", 1, "{name}")]
 
 
 def commands(text):
@@ -116,6 +132,62 @@ class Backups(unittest.TestCase):
             self.assertIn(checksum, self.ctl("restore", self.address(2), self.file).stdout)
         for read, got, wanted in zip(reads, self.nodes.ask(3, *reads), before):
             self.assertTrue(got == wanted, f"{read}: {str(got)[:1000]}, not {str(wanted)[:1000]}")
+
+    def recover_from(self, *numbers, code=0):
+        """Starts a new cluster from the directories of these stopped nodes, and returns the output of `recover`."""
+        new = self.file.with_name("recovered")
+        said = self.ctl("recover", *map(self.nodes.data, numbers), "--cluster", "new", "--to", new, "--yes", code=code).stdout
+        for number in (1, 2, 3):
+            shutil.rmtree(self.nodes.data(number))
+            (new / f"node-{number}").rename(self.nodes.data(number))
+        self.nodes.configure("new")
+        self.nodes.start(1, 2, 3)
+        return said
+
+    def replace_disk(self, number):
+        self.nodes.stop(number)
+        shutil.rmtree(self.nodes.data(number))
+        self.nodes.start(number)
+
+    def test_the_largest_values_survive_restore_and_recover_and_reach_an_empty_node(self):
+        for key, script in LARGEST:
+            self.nodes.ask(1, ("EVAL", LUA_NAMES + script, 1, key))
+        before = [self.nodes.ask(1, read) for read in LARGEST_READS]
+        self.ctl("backup", self.address(1), self.file)
+        self.start_empty_cluster()
+        self.ctl("restore", self.address(2), self.file)
+        self.nodes.stop(1, 2, 3)
+        self.recover_from(1, 2)
+        # A log entry has to fit into a message, so it must not grow with the object.
+        records = self.ctl("log", "dump", "--json", "--object", "two", self.nodes.data(1)).stdout.splitlines()
+        self.assertLess(max(json.loads(record)["bytes"] for record in records), 2 << 20)
+        self.nodes.ask(3, ("SET", "all", "have met"))
+        self.replace_disk(3)
+        for read, wanted in zip(LARGEST_READS, before):
+            self.assertTrue(self.nodes.ask(3, read) == wanted, read)
+
+    def test_only_a_restore_may_exceed_a_lowered_limit_of_arguments(self):
+        self.nodes.configure("test", 'resp { bulk_max: "1KiB" }')
+        self.start_empty_cluster()
+        self.nodes.ask(1, ("SETRANGE", "long", 5000, "x"))
+        self.ctl("backup", self.address(1), self.file)
+        self.nodes.ask(1, ("DEL", "long"))
+        self.ctl("restore", self.address(1), self.file)
+        self.assertEqual(self.nodes.ask(2, ("STRLEN", "long")), [5001])
+        self.assertIn("invalid bulk length", str(self.nodes.try_once(1, ("CLUSTER", "RESTORE"), ("RESET",), ("ECHO", "x" * 2000))[2]))
+
+    def test_the_key_with_the_empty_name_hides_no_others_from_recover(self):
+        self.nodes.ask(3, ("SET", "", "v"), ("MSET", *[word for i in range(20) for word in (f"z{i}", "v")]))
+        self.nodes.stop(3)
+        self.nodes.ask(1, *[("SET", f"key{i}", i) for i in range(5000)])
+        self.nodes.stop(1, 2)
+        self.recover_from(1, 3)
+        self.assertEqual(len(self.nodes.ask(2, ("KEYS", "*"))[0]), 5021)
+
+    def test_the_key_with_the_empty_name_is_exported_once(self):
+        self.nodes.ask(1, ("SET", "", "v"))
+        self.nodes.stop(1, 2, 3)
+        self.assertEqual(self.ctl("export", self.nodes.data(1), self.nodes.data(2)).stdout.count("SET"), 1)
 
     def test_a_backup_at_a_node_that_missed_writes_has_them_but_its_folder_alone_is_refused(self):
         self.nodes.ask(1, ("SET", "deleted", "v"))

@@ -264,6 +264,16 @@ class Operations(unittest.TestCase):
                         stdin=subprocess.DEVNULL)
         self.assertIn("1 objects are partly or completely lost", said.stdout)
         self.assertNotIn("No acknowledged write is lost", said.stdout)
+        left = int(re.search(r"big: key big has (\d+) elements instead of 100", said.stdout)[1])
+        self.assertGreater(left, 0)
+        said = self.ctl("recover", self.nodes.data(2), self.nodes.data(3), "--cluster", "new", "--to", self.nodes.data(9), "--yes")
+        self.assertEqual(said.returncode, 1, said.stderr)
+        for number in self.nodes.numbers:
+            shutil.rmtree(self.nodes.data(number))
+            os.rename(os.path.join(self.nodes.data(9), f"node-{number}"), self.nodes.data(number))
+        self.nodes.configure("new", SMALL)
+        self.nodes.start(1, 2, 3)
+        self.assertTrue(self.nodes.ask(1, ("HLEN", "big"), ("HVALS", "big")) == [left, ["v" * 100_000] * left])
 
     def test_what_is_recovered_may_have_another_number_of_nodes(self):
         self.nodes.start(1, 2, 3)

@@ -58,6 +58,10 @@ TEST(CodecTest, EveryKindOfMessageSurvivesTheTripInOneFrame) {
   // With what releases before 0.3.0 leave out.
   sent.emplace_back(ListQuery{UINT64_MAX, "after", 7, true});
   sent.emplace_back(ListReply{3, {"x", "", "y"}, false, "z"});
+  ForwardQuery of_restore;
+  of_restore.request.commands = {model::LookAt("k")};
+  of_restore.request.restores = true;
+  sent.emplace_back(of_restore);
   for (const Message& message : sent) ASSERT_TRUE(writer.Add(message));
   const std::vector<std::string> payloads = Payloads(Frames(writer));
   ASSERT_EQ(payloads.size(), 1u);

@@ -140,9 +140,9 @@ bool Same(const CompareReply& a, const CompareReply& b) {
 }
 std::string All(const Request& request) {
   const RequestId& id = request.id;
-  std::string all =
-      absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ", id.sequence,
-                   " ", id.since.value(), " ", id.first, " ", id.token, " ", request.forward_id);
+  std::string all = absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ",
+                                 id.sequence, " ", id.since.value(), " ", id.first, " ", id.token,
+                                 " ", request.forward_id, " ", request.restores);
   for (const model::Command& command : request.commands) {
     absl::StrAppend(&all, "|", std::string(command.spec->name), " ",
                     absl::StrJoin(command.args, " "));

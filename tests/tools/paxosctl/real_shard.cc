@@ -28,6 +28,10 @@ RealShard::RealShard(const std::string& folder, bool repair) {
 void RealShard::Write(const std::string& object, uint64_t entry) {
   const ValuePtr value = storage::MakeValue(entry, std::string(1600, 'v'));
   stores_.entries->Write(storage::Accept(object, entry, {entry, NodeId(1)}, value), Done());
+  Choose(object, entry, value);
+}
+
+void RealShard::Choose(const std::string& object, uint64_t entry, ValuePtr value) {
   Await([&](Done durable) {
     stores_.entries->Write(storage::Chosen(object, entry, value), std::move(durable));
   });
@@ -50,7 +54,15 @@ void RealShard::WriteElements(const std::string& object, size_t elements) {
   for (size_t i = 0; i < elements; ++i) {
     batch.ops.push_back({ElementOp::Kind::kPut, "field " + std::to_string(i), "value"});
   }
-  EXPECT_TRUE(stores_.engine->Apply(object, EntryId(1), batch).ok());
+  WriteElements(object, 1, batch);
+}
+
+void RealShard::WriteElements(const std::string& object, uint64_t entry,
+                              const ElementBatch& batch) {
+  StorageEngine& engine = *stores_.engine;
+  EXPECT_EQ(
+      entry == 0 ? engine.Import(object, batch, "\1") : engine.Apply(object, EntryId(entry), batch),
+      absl::OkStatus());
   Await([&](Done durable) { stores_.engine->Flush(std::move(durable)); });
 }
 

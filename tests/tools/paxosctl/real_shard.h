@@ -28,6 +28,10 @@ class RealShard {
   void Promise(const std::string& object, uint64_t entry);
   // The object has so many elements, durably.
   void WriteElements(const std::string& object, size_t elements);
+  // Stores `batch` durably as of `entry`, or as a piece of an unfinished import if that is 0.
+  void WriteElements(const std::string& object, uint64_t entry, const ElementBatch& batch);
+  // Records durably that `entry` is chosen with `value`.
+  void Choose(const std::string& object, uint64_t entry, ValuePtr value);
 
  private:
   // Runs the loop until the call has answered; the test fails if it answers with an error.

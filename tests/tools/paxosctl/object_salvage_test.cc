@@ -1,0 +1,113 @@
+// What `recover` and `export` keep of an object of which no copy is complete.
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "absl/strings/str_split.h"
+#include "core/model/key_table.h"
+#include "net/admin/newest_objects.h"
+#include "net/system/real_system.h"
+#include "tests/core/model/run_command.h"
+#include "tests/storage/machine.h"
+#include "tests/tools/paxosctl/real_shard.h"
+#include "tests/tools/paxosctl/shell.h"
+
+namespace paxosstore::admin {
+namespace {
+
+// The parameter is the name of the object, which selects its engine.
+class SalvageTest : public FolderTest, public testing::WithParamInterface<std::string> {
+ protected:
+  SalvageTest() { state_.head.stamp_ms = 1000; }
+
+  // Runs the commands in `lines` on `state_`, and returns the last reply.
+  std::string Do(const std::string& lines) {
+    model::Reply reply;
+    for (const auto line : absl::StrSplit(lines, "; "))
+      reply = RunCommand(absl::StrSplit(line, ' '), state_).reply;
+    if (state_.head.keys.size() > 1) MoveKeysToElements(state_.head, state_.elements);
+    return ToString(reply);
+  }
+
+  // Writes a replica whose log has only entry 9, with the head of `state_` and with `effects`. Its
+  // engine has `stored`, as of entry `applied`, or as an unfinished import if that is 0.
+  void Store(const ElementBatch& stored, uint64_t applied, const ElementBatch& effects = {}) {
+    auto value = std::make_shared<Value>(*storage::MakeValue(9, Encode(state_.head)));
+    value->elements = Value::Elements::kChanged;
+    value->effects = Encode(effects);
+    RealShard shard(folder_);
+    shard.Choose(GetParam(), 9, value);
+    shard.WriteElements(GetParam(), applied, stored);
+  }
+
+  // Replaces `state_` by what is salvaged, and returns the losses.
+  std::string Salvage() {
+    CopiesOfShard copies;
+    copies.push_back(*ReplicaCopy::Open(net::RealSystem().files(), folder_, NodeId(1)));
+    std::string losses;
+    const absl::Status status = ForEachNewest(copies, [&](NewestObject object) {
+      EXPECT_TRUE(object.incomplete);
+      state_ = {*model::DecodeObjectState(object.value->payload), object.elements};
+      EXPECT_EQ(object.value->live_keys, CountKeys(state_.head).count);
+      for (const auto& [key, before, now] : object.damaged_keys)
+        losses += key + " " + std::to_string(now) + "/" + std::to_string(before) + ", ";
+      losses += std::to_string(object.unnamed_keys_lost) + " unnamed";
+      return absl::OkStatus();
+    });
+    EXPECT_TRUE(status.ok()) << status;
+    return losses;
+  }
+
+  model::WholeState state_;
+};
+
+TEST_P(SalvageTest, EachTypeIsConsistentWithWhatAnImportHasLeft) {
+  Do("HSET h a 1 lost 2; PEXPIREAT h 5000; RPUSH l a lost c; SADD s a lost; ZADD z 1 lost 2 a 3 b; "
+     "XADD x 1 f lost; XADD x 2 f v; XGROUP CREATE x g 0; XREADGROUP GROUP g c STREAMS x >; "
+     "TABLE.CREATE t id INT64 KEY n INT64 INDEX who TEXT; TABLE.UPSERT t id 1 n 7 who lost; "
+     "TABLE.UPSERT t id 2 n 7 who a; RPUSH gone lost; XADD empty 5 f lost; SET lost v; SET k v");
+  ElementBatch left = state_.elements.Batch();
+  std::erase_if(left.ops, [](const ElementOp& op) {
+    return (op.name + op.value).find("lost") != std::string::npos;
+  });
+  Store(left, 0);
+  EXPECT_EQ(Salvage(), "empty 0/1, gone 0/1, h 1/2, l 2/3, s 1/2, t 1/2, x 7/8, z 2/3, 1 unnamed");
+  for (const char* one : {"HLEN h", "SCARD s", "ZRANK z b", "XLEN x", "XACK x g 2",
+                          "TABLE.COUNT t WHERE n = 7", "EXISTS gone k", "EXISTS empty"})
+    EXPECT_EQ(Do(one), "(integer) 1") << one;
+  EXPECT_EQ(Do("PEXPIRETIME h"), "(integer) 5000");
+  EXPECT_EQ(Do("LPOP l; LPOP l"), "\"c\"");
+  EXPECT_EQ(Do("LPOP l"), "(nil)");
+}
+
+TEST_P(SalvageTest, AnOldCopyIsCombinedWithTheEntriesAfterAGap) {
+  Do("RPUSH l popped old");
+  const ElementBatch old = state_.elements.Batch();
+  Do("LPOP l; RPUSH l missed new");
+  Store(old, 3, {.ops = {state_.elements.Batch().ops.back()}});
+  EXPECT_EQ(Salvage(), "l 2/3, 0 unnamed");
+  EXPECT_EQ(InWords(state_), R"(l = ["old", "new"])");
+}
+
+INSTANTIATE_TEST_SUITE_P(Engines, SalvageTest, testing::Values("b", "l", "m"));
+
+using SalvageOfTablesTest = SalvageTest;
+
+TEST_P(SalvageOfTablesTest, TheElementsAroundDamagedBlocksSurvive) {
+  for (int i = 1000; i < 4000; ++i) Do("HSET h " + std::to_string(i) + " " + std::string(100, 'v'));
+  Store(state_.elements.Batch(), 9);
+  for (const auto& file : std::filesystem::directory_iterator(folder_)) {
+    if (!file.path().filename().string().starts_with("lsm-0") || file.file_size() < 9000) continue;
+    for (const uint64_t offset : {uint64_t{100}, file.file_size() / 4, file.file_size() / 2})
+      FlipByte(file.path(), offset);
+  }
+  Salvage();
+  const uint64_t left = state_.head.keys.at("h").elements;
+  EXPECT_EQ(left, state_.elements.changes().size());
+  EXPECT_GE(left, 3000u - 3 * 41) << "a block has at most 41 of these elements";
+}
+
+INSTANTIATE_TEST_SUITE_P(Lsm, SalvageOfTablesTest, testing::Values("l"));
+
+}  // namespace
+}  // namespace paxosstore::admin
