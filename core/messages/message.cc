@@ -116,7 +116,9 @@ std::string Show(const ElementsReply& m) {
 
 std::string Show(const RejoinQuery& m) { return "rejoin? generation " + ToString(m.generation); }
 
-std::string Show(const RejoinReply& m) { return "rejoin! generation " + ToString(m.known); }
+std::string Show(const RejoinReply& m) {
+  return "rejoin! generation " + ToString(m.known) + (m.refused ? ", refused" : "");
+}
 
 std::string Show(const CompareQuery& m) {
   return "compare? " + m.object + " round " + std::to_string(m.round) + " of " + ToString(m.entry);

@@ -234,6 +234,8 @@ struct RejoinQuery {
   // the sender remembers them.
   Generation known = {};
   uint64_t known_upto = 0;
+  // The random id of the sender's process if its disk holds no votes, and otherwise 0.
+  uint64_t process = 0;
 };
 struct RejoinReply {
   uint64_t round = 0;
@@ -261,6 +263,13 @@ struct RejoinReply {
   std::vector<Remembered> others = {};
   // The on-disk format version of the replier's data directory; 0 if an older binary has replied.
   uint32_t data_format = 0;
+  // True if the asker may not have the generation that it announces, because that may belong to
+  // another disk.
+  bool refused = false;
+  // The random id of the replier's process if that started without votes, and otherwise 0.
+  uint64_t process = 0;
+  // The last durable record of the asker's log, as the replier remembered it before the query.
+  uint64_t known_upto = 0;
 };
 
 // The number of attempts of one forwarded request that query ids can distinguish:

@@ -37,8 +37,8 @@ struct Generations {
   // was still empty.
   boost::container::flat_map<NodeId, uint64_t> met_blank;
   // The newest known generation (count of data losses) of each other replica that has lost data. An
-  // entry for this replica itself is the newest generation that it began to announce while
-  // `knows_all` was true.
+  // entry for this replica itself is the newest generation that it began to announce while its
+  // disk held votes.
   boost::container::flat_map<NodeId, Generation> others;
   // For each other replica, the record number up to which it has reported its log as durable, since
   // its last known data loss.
@@ -55,9 +55,10 @@ struct Generations {
     if (blank == kBlankWithoutNumber) blank = random.Next(Draw::kPeerChoice) | 2;
   }
   // Records that node `other` has an empty disk with the id `its_blank`. Does nothing if that id is
-  // 0 or if this replica's own disk no longer counts as empty.
+  // 0, if this replica's own disk no longer counts as empty, or if it has met another disk of that
+  // node, which may have bootstrapped.
   void Meet(NodeId other, uint64_t its_blank) {
-    if (blank != 0 && its_blank != 0) met_blank[other] = its_blank;
+    if (blank != 0 && its_blank != 0) met_blank.try_emplace(other, its_blank);
   }
   // Returns whether the empty disk `its_blank` may be the first disk of node `other`, rather than
   // the replacement of a lost one. That is so if Meet has recorded this disk.

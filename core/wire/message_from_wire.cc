@@ -163,14 +163,18 @@ absl::Status Read(const wire::ElementsReply& in, ElementsReply& out) {
 }
 
 absl::Status Read(const wire::RejoinQuery& in, RejoinQuery& out) {
-  out = {in.round(), Generation(in.generation()), in.blank(), Generation(in.known()),
-         in.known_upto()};
+  out = {in.round(),      Generation(in.generation()),
+         in.blank(),      Generation(in.known()),
+         in.known_upto(), in.process()};
   return absl::OkStatus();
 }
 
 absl::Status Read(const wire::RejoinReply& in, RejoinReply& out) {
   out = {in.round(), Generation(in.known()), Generation(in.own()), in.blank(), in.may_be_new()};
   out.outdated = in.outdated();
+  out.refused = in.refused();
+  out.process = in.process();
+  out.known_upto = in.known_upto();
   for (const wire::RejoinReply::Remembered& other : in.others())
     out.others.push_back({NodeId(other.node()), Generation(other.generation()), other.log_upto()});
   out.data_format = in.data_format();

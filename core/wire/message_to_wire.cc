@@ -162,6 +162,7 @@ struct BodyToWire {
     out.mutable_rejoin_query()->set_blank(in.blank);
     out.mutable_rejoin_query()->set_known(in.known.value());
     out.mutable_rejoin_query()->set_known_upto(in.known_upto);
+    out.mutable_rejoin_query()->set_process(in.process);
   }
   void operator()(const RejoinReply& in) const {
     wire::RejoinReply& to = *out.mutable_rejoin_reply();
@@ -171,6 +172,9 @@ struct BodyToWire {
     to.set_blank(in.blank);
     to.set_may_be_new(in.may_be_new);
     to.set_outdated(in.outdated);
+    to.set_refused(in.refused);
+    to.set_process(in.process);
+    to.set_known_upto(in.known_upto);
     for (const RejoinReply::Remembered& other : in.others) {
       wire::RejoinReply::Remembered& added = *to.add_others();
       added.set_node(other.node.value());

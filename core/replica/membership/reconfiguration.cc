@@ -276,7 +276,11 @@ void Reconfiguration::Adopt(const Configuration& newer) {
     if (!raised.ok()) return core_->Fail(std::move(raised));
   }
   const bool waits_with_empty_disk = own != nullptr && !is_member() && generations.blank != 0;
-  if (waits_with_empty_disk &&
+  // A generation other than the first one of a member belongs to a replacement of the added disk.
+  const auto is_first = [](Generation generation) {
+    return generation.value() % FirstGeneration(ConfigurationId(1)).value() == 0;
+  };
+  if (waits_with_empty_disk && is_first(own->generation) &&
       (own->blank == generations.blank || PLANTED_BUG(kAnyEmptyDiskJoins))) {
     SOMETIMES(kJoinedAsNew);
     DECISION(kWholeNode, "joins as a new member: disk {} was added, and it has disk {}", own->blank,

@@ -11,6 +11,39 @@
 #include "core/runtime/backoff.h"
 
 namespace paxosstore {
+namespace {
+
+// Returns the lowest generation that a disk without votes may take after `known`.
+Generation FirstUnreserved(Generation known) { return known.Next().Next(); }
+
+bool HasLostAllVotes(const EntryStore& store) {
+  return !store.generations().announced && !store.generations().knows_all &&
+         store.counts().recovering == store.counts().objects;
+}
+
+// Returns true if a peer knows a later state of this node than a disk with `generations` has had.
+bool WasReplaced(const Generations& generations, const ShardContext& seam,
+                 const RejoinReply& reply) {
+  if (reply.known == generations.own) return reply.known_upto > seam.store->durable_upto();
+  return reply.known >
+         std::clamp(generations.Of(seam.self), generations.own, generations.own.Next());
+}
+
+}  // namespace
+
+Rejoining::Rejoining(ShardCore* core, Members* members, Objects* objects, Heartbeats* heartbeats,
+                     std::function<void()> on_rejoined)
+    : core_(core),
+      members_(members),
+      objects_(objects),
+      heartbeats_(heartbeats),
+      on_rejoined_(std::move(on_rejoined)),
+      lost_all_votes_(HasLostAllVotes(*core->seam.store)) {}
+
+bool Rejoining::HasVotes() const {
+  return members_->generations->knows_all ||
+         (!lost_all_votes_ && !PLANTED_BUG(kRefillingDiskNotFenced));
+}
 
 void Rejoining::Begin() {
   if (attempt_ != nullptr) {
@@ -27,6 +60,11 @@ void Rejoining::Begin() {
            members_->generations->own, members_->generations->blank != 0, Others());
   attempt_ = std::make_unique<Attempt>();
   attempt_->timeout = core_->options.resend_after;
+  if (!HasVotes()) process_ = core_->seam.random->Next(Draw::kPeerChoice) | 1;
+  // If a restart has interrupted an announcement, this replica may have lost votes that it had cast
+  // under the announced generation.
+  attempt_->again =
+      HasVotes() && members_->generations->Of(core_->seam.self) > members_->generations->own;
   // Rejoining must resume after a restart, because some replicas may know the new generation by
   // then.
   members_->generations.Write([this] {
@@ -65,28 +103,36 @@ void Rejoining::AskAll() {
 void Rejoining::Ask(NodeId node) {
   CHECK(attempt_ != nullptr);
   const Generations& generations = *members_->generations;
-  members_->Send(node, std::make_shared<const Message>(
-                           RejoinQuery{attempt_->round, attempt_->generation, generations.blank,
-                                       generations.Of(node), generations.LogOf(node)}));
+  members_->Send(node,
+                 std::make_shared<const Message>(RejoinQuery{
+                     attempt_->round, attempt_->generation, generations.blank, generations.Of(node),
+                     generations.LogOf(node), HasVotes() ? 0 : process_}));
 }
 
 void Rejoining::Receive(NodeId from, const RejoinReply& reply) {
   if (attempt_ == nullptr || attempt_->round != reply.round || attempt_->finished) return;
   const Generations& generations = *members_->generations;
-  // A generation that this disk has not announced belongs to the disk's replacement. This replica
-  // must not use that generation to report its own outdated state of the objects.
-  const Generation announced = std::max(generations.own, generations.Of(core_->seam.self));
   DECISION(kWholeNode,
            "hears that node {} (generation {}, stale: {}) knows it as generation {} (may be new: "
            "{}); it has announced {}",
-           from, reply.own, reply.outdated, reply.known, reply.may_be_new, announced);
-  if (generations.knows_all && reply.known > announced && !PLANTED_BUG(kStaleDiskRejoinsAsIs))
+           from, reply.own, reply.outdated, reply.known, reply.may_be_new,
+           generations.Of(core_->seam.self));
+  if (HasVotes() && WasReplaced(generations, core_->seam, reply) &&
+      !PLANTED_BUG(kStaleDiskRejoinsAsIs))
     return heartbeats_->StopAsOutdated(from);
-  if (!reply.may_be_new && std::ranges::count(members_->groups.neighbours(), from) > 0)
+  // An empty disk must not bootstrap once another disk of its node has begun a generation.
+  const bool may_be_new = reply.may_be_new && reply.known == Generation();
+  if (!may_be_new && std::ranges::count(members_->groups.neighbours(), from) > 0)
     attempt_->is_known_as_old = true;
-  attempt_->replies[from] = {reply.known, reply.may_be_new, reply.own, reply.outdated};
+  attempt_->replies[from] = {reply.known, may_be_new, reply.own, reply.outdated};
+  // A peer that has lost its disk since this replica chose its generation may have been the one
+  // that would refuse it.
+  const bool has_forgotten =
+      std::exchange(attempt_->processes[from], reply.process) != reply.process &&
+      reply.process != 0;
+  attempt_->contested |= !HasVotes() && (reply.refused || has_forgotten);
   members_->generations.MeetEmptyDisk(from, reply.blank);
-  members_->spoken_as.at(from) = reply.known;
+  members_->spoken_as.at(from) = HasVotes() ? std::max(reply.known, generations.own) : reply.known;
   LearnOfOthers(from, reply);
   CheckReplies();
 }
@@ -126,14 +172,15 @@ void Rejoining::CheckReplies() {
   if (MayBootstrap() && std::ranges::all_of(members_->groups.neighbours(), may_be_new))
     return FinishAsNew();
   if (!std::ranges::all_of(Others(), [&](NodeId node) { return replies.contains(node); })) return;
-  Generation newest;
-  bool agreed = true;
+  const Generation own = members_->generations->own;
+  Generation newest = own;
+  bool agreed = !attempt_->contested;
   for (const NodeId node : Others()) {
     newest = std::max(newest, replies.at(node).known);
     agreed = agreed && replies.at(node).known == attempt_->generation;
   }
   if (!agreed || attempt_->generation == Generation())
-    return Announce(std::max(newest, members_->generations->own).Next());
+    return Announce(HasVotes() ? own.Next() : FirstUnreserved(newest));
   const bool was_confirmed = std::exchange(attempt_->confirmed, true);
   if (Awaited().empty()) return Finish();
   // A replica that rejoins at the same time will soon be confirmed too.
@@ -144,12 +191,12 @@ void Rejoining::CheckReplies() {
 
 void Rejoining::Announce(Generation generation) {
   DECISION(kWholeNode, "announces generation {}", generation);
-  attempt_->confirmed = false;
+  attempt_->confirmed = attempt_->contested = false;
   const auto ask = [this, generation] {
     attempt_->generation = generation;
     AskAll();
   };
-  if (!members_->generations->knows_all) return ask();
+  if (!HasVotes()) return ask();
   // After a restart the replica must be able to distinguish this generation from that of a
   // replacement. Until the generation is durable, the new round number disables the timer and the
   // replies of the previous round.
@@ -170,6 +217,7 @@ void Rejoining::Finish() {
   DECISION(kWholeNode, "rejoins as generation {}, confirmed by nodes {}", attempt_->generation,
            Others());
   attempt_->finished = true;
+  lost_all_votes_ = false;
   members_->generations.Rejoin(attempt_->generation, attempt_->again);
   members_->generations.Write([this] {
     SOMETIMES(kRejoined);
@@ -191,6 +239,7 @@ void Rejoining::FinishAsNew() {
   DECISION(kWholeNode, "bootstraps as a member of a new cluster with nodes {}",
            members_->groups.neighbours());
   attempt_->finished = true;
+  for (auto& [node, known] : members_->spoken_as) known = members_->generations->own;
   members_->generations.Bootstrap(attempt_->again);
   members_->generations.Write([this] {
     SOMETIMES(kBeganAsNew);
@@ -233,34 +282,52 @@ void Rejoining::Receive(NodeId from, const RejoinQuery& query) {
   // Others must not learn the id of an empty disk before it is durable. After a power cut the disk
   // would get another id, and they would take it for the replacement of a lost one.
   if (generations.blank != 0 && !attempt_->is_durable && !PLANTED_BUG(kDiskIdShownEarly)) return;
-  const Generation known = std::max(generations.Of(from), query.generation);
   members_->generations.MeetEmptyDisk(from, query.blank);
+  // A restart must not make this replica accept a second disk of the sender as new.
+  if (generations.MayBeNew(from, query.blank) && !met_durably_.contains(from) &&
+      !PLANTED_BUG(kDiskIdShownEarly)) {
+    return members_->generations.Write([this, from, query] {
+      met_durably_.insert(from);
+      // An announcement waits for its next round, because a change of members may have begun.
+      if (query.generation == Generation() && members_->spoken_as.contains(from))
+        Receive(from, query);
+    });
+  }
   // The sender may be the last node of a new cluster to start, so ask it without waiting for the
   // next timeout.
   if (generations.blank != 0 && !attempt_->replies.contains(from)) Ask(from);
-  // A replica that completes its rejoining forgets which empty disks it has met. So the sender must
-  // wait until this replica knows whether it is new. Otherwise a single lost disk during the
-  // bootstrap would look like two, and the cluster would never serve.
-  if (query.generation != Generation() && MayBootstrap() && !attempt_->is_known_as_old &&
-      !PLANTED_BUG(kRejoinsDuringBootstrap)) {
-    DECISION(kWholeNode,
-             "lets node {} wait to rejoin: it does not know yet whether it is new itself", from);
-    return;
-  }
   auto reply = std::make_shared<const Message>(MakeReply(from, query));
-  if (query.generation < known || known == Generation()) return members_->Send(from, reply);
-  if (known > generations.Of(from)) PutAside(from, known);
+  if (query.generation == Generation() || Refuses(from, query)) return members_->Send(from, reply);
+  if (query.generation > generations.Of(from)) PutAside(from, query.generation);
+  granted_[from] = {query.generation, query.process};
   members_->generations.Write([this, from, reply] { members_->Send(from, reply); });
+}
+
+bool Rejoining::Refuses(NodeId from, const RejoinQuery& query) const {
+  const Generation known = members_->generations->Of(from);
+  if (query.generation < known) return true;
+  if (query.process == 0 || query.generation >= FirstUnreserved(known)) return false;
+  const auto granted = granted_.find(from);
+  return granted == granted_.end() || granted->second != std::pair(query.generation, query.process);
 }
 
 RejoinReply Rejoining::MakeReply(NodeId to, const RejoinQuery& query) const {
   const Generations& generations = *members_->generations;
-  RejoinReply reply{query.round, std::max(generations.Of(to), query.generation),
-                    members_->spoken_as.at(to), generations.blank,
+  RejoinReply reply{query.round, generations.Of(to), members_->spoken_as.at(to), generations.blank,
                     generations.MayBeNew(to, query.blank)};
+  reply.known_upto = generations.LogOf(to);
+  reply.process = process_;
+  if (query.generation != Generation()) {
+    reply.refused = Refuses(to, query);
+    if (!reply.refused) reply.known = query.generation;
+  }
   const bool is_confirmed = attempt_ != nullptr && attempt_->confirmed;
   reply.outdated = heartbeats_->IsOutdated(is_confirmed ? attempt_->generation : generations.own,
                                            query.known, query.known_upto);
+  // The asker must wait until a disk without votes has a generation, because the node's previous
+  // disk may still vote. Also, a replica that rejoins forgets which empty disks it has met, so a
+  // single lost disk during the bootstrap would look like two, and the cluster would never serve.
+  reply.outdated |= !HasVotes() && !is_confirmed && !PLANTED_BUG(kRejoinsDuringBootstrap);
   for (const NodeId node : members_->configuration.Nodes()) {
     if (node != to && node != core_->seam.self)
       reply.others.push_back({node, generations.Of(node), generations.LogOf(node)});

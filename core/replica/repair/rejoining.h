@@ -1,10 +1,21 @@
 // A replica that has forgotten something begins a new generation. Generations count a replica's
 // losses of data (core/paxoslog/generations.h):
 //
-// 1. It asks all others which generation of it they know, and takes the next one.
+// 1. It asks all others which generation of it they know, and announces a higher one.
 // 2. Each of them discards what earlier generations have said, makes this durable, and answers.
 // 3. When all have answered, it makes its own generation durable. From then on it can recover the
 //    votes that it may have forgotten, see recovery.h.
+//
+// A generation belongs to one disk, even if a replaced machine is still running:
+//
+// - A disk that holds votes of generation g announces only g+1. If a peer knows a generation that
+//   this disk has not announced, the disk was replaced. The replica then stops, and is opened again
+//   without its votes.
+// - A disk without votes skips a number, because that number is reserved for the previous disk. A
+//   peer refuses a generation that does not skip one, unless the same process repeats its query.
+// - Only the first empty disk of a node that a peer has met may bootstrap in generation 0.
+//
+// tests/models/rejoining.pml checks these rules exhaustively. Change it together with this class.
 //
 // An empty disk may belong to a new cluster, or may replace a lost disk. It belongs to a new
 // cluster if each of the others has an empty disk itself, or had one when it learned of this one:
@@ -14,8 +25,8 @@
 //
 // All others must answer. A replica that still relied on a forgotten promise could build on it
 // while this replica votes for something else. Objects that were not forgotten are served all the
-// time. What this replica says about them is true in any generation, so it uses the generation that
-// each receiver knows.
+// time. What this replica says about them is true in both of its generations, so it uses the one
+// that each receiver knows.
 //
 // The replica may also have forgotten what it knew about the others, and that is what fences a
 // stale process, such as a replaced machine that boots again. So each answer says what its sender
@@ -47,12 +58,7 @@ class Rejoining {
  public:
   Rejoining(
       ShardCore* core, Members* members, Objects* objects, Heartbeats* heartbeats,
-      std::function<void()> on_rejoined = [] {})
-      : core_(core),
-        members_(members),
-        objects_(objects),
-        heartbeats_(heartbeats),
-        on_rejoined_(std::move(on_rejoined)) {}
+      std::function<void()> on_rejoined = [] {});
 
   // Starts to announce a loss of data to all other replicas, so that they discard this replica's
   // earlier messages. Call this when it may have forgotten votes.
@@ -105,6 +111,10 @@ class Rejoining {
     };
     // Maps each node to its reply to the current round of queries.
     std::map<NodeId, Reply> replies;
+    // Maps each node to the RejoinReply::process of its latest reply.
+    std::map<NodeId, uint64_t> processes;
+    // True if `generation` may belong to another disk, so that a higher one has to be announced.
+    bool contested = false;
     // True once all other replicas have acknowledged the announced `generation`, even if some of
     // the replies may come from stale processes. This replica's replies to others then use that
     // generation, so that two replicas that rejoin at the same time do not wait for each other.
@@ -115,6 +125,8 @@ class Rejoining {
     bool again = false;
   };
 
+  // Returns true if this replica may vote on some object without recovering it first.
+  bool HasVotes() const;
   std::set<NodeId> Others() const;
   void AskAll();
   void Ask(NodeId node);
@@ -124,6 +136,7 @@ class Rejoining {
   void CheckReplies();
   void Announce(Generation generation);
   bool HasCurrentReply(NodeId node) const;
+  bool Refuses(NodeId from, const RejoinQuery& query) const;
   RejoinReply MakeReply(NodeId to, const RejoinQuery& query) const;
   void Finish();
   void FinishAsNew();
@@ -139,6 +152,15 @@ class Rejoining {
   // The announcement of a data loss that is in progress; non-null exactly while
   // members_->generations.rejoining().
   std::unique_ptr<Attempt> attempt_;
+  // True from a start with an empty or salvaged log until this replica has rejoined.
+  bool lost_all_votes_;
+  // The random id of this process if it has started without votes, and otherwise 0.
+  uint64_t process_ = 0;
+  // Maps each node to the generation that it was last granted, and to the process that asked for
+  // it. A restart loses this, and that process then has to announce a higher generation.
+  std::map<NodeId, std::pair<Generation, uint64_t>> granted_;
+  // The nodes whose entries in Generations::met_blank are known to be durable.
+  std::set<NodeId> met_durably_;
 };
 
 }  // namespace paxosstore

@@ -4,6 +4,9 @@
 // 1. A replica does not answer a message from a generation that it has discarded.
 // 2. A replica does not help another one to rejoin while it has voted for a change of members. The
 //    change may be chosen, and then a new member may have received the forgotten votes.
+// 3. No two disks of a node vote under one generation.
+#include <map>
+#include <tuple>
 #include <variant>
 
 #include "core/cluster/members_object.h"
@@ -20,6 +23,14 @@ bool IsAboutObjects(const Message& message) {
          std::holds_alternative<VersionDigest>(message.body);
 }
 
+// Returns true if the receiver may count the message towards a quorum.
+bool IsVote(const Message& message) {
+  if (const auto* paxos = std::get_if<PaxosMessage>(&message.body))
+    return !paxos->state.promised.IsNone() || paxos->accept_request.has_value();
+  if (const auto* read = std::get_if<ReadReply>(&message.body)) return !read->recovering;
+  return std::holds_alternative<UnchangedBundle>(message.body);
+}
+
 class FencingMonitor final : public Monitor {
  public:
   explicit FencingMonitor(World* world) : world_(*world) {}
@@ -34,6 +45,7 @@ class FencingMonitor final : public Monitor {
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
+    if (IsVote(message)) CheckDisk(hop, message);
     const Message* const request = world_.RepliedTo(hop);
     const ReplicaHost& host = world_.host(hop.from, hop.shard);
     if (request == nullptr || host.shard() == nullptr) return;
@@ -48,6 +60,18 @@ class FencingMonitor final : public Monitor {
   }
 
  private:
+  void CheckDisk(const Hop& hop, const Message& vote) {
+    const uint32_t disk = world_.host(hop.from, hop.shard).disk_number();
+    const uint32_t owner =
+        disks_.try_emplace({hop.from, hop.shard, vote.generation}, disk).first->second;
+    // Without repair there are no generations, and a majority that loses data may forget one.
+    if (owner == disk || !world_.options().store.repair || !world_.majority_undamaged()) return;
+    FailSend(world_, kFencingName, hop,
+             "votes with its disk " + std::to_string(disk) + " under generation " +
+                 ToString(vote.generation) + ", which belongs to its disk " + std::to_string(owner),
+             vote);
+  }
+
   bool HasVotedForChange(const Hop& hop, const Message& message) {
     ReplicaHost& host = world_.host(hop.from, hop.shard);
     const std::string name = MembersObjectOf(world_.placement(), hop.shard);
@@ -59,6 +83,8 @@ class FencingMonitor final : public Monitor {
   }
 
   World& world_;
+  // The number of the disk that has voted first under each generation of each replica.
+  std::map<std::tuple<NodeId, ShardId, Generation>, uint32_t> disks_;
   // True if the last delivered message came from a generation that its receiver had discarded.
   bool was_discarded_ = false;
 };

@@ -15,7 +15,7 @@ void CompleteRepair::OnOpened(NodeId node, const Generations& stored) {
 }
 
 void CompleteRepair::OnRejoinReply(NodeId from, NodeId to, const RejoinReply& reply) {
-  if (reply.outdated || reply.known == Generation()) return;
+  if (reply.outdated || reply.refused || reply.known == Generation()) return;
   const std::optional<Generations> stored = book_->Of(from).facts->StoredGenerations();
   if (stored.has_value() && stored->Of(to) < reply.known) return;
   Fences told;

@@ -100,7 +100,8 @@ constexpr std::array kPromises = {
         "A forwarded request goes to a replica that can serve it, and is sent to another replica "
         "in time if the first does not answer."},
     PromiseRow{"old generations are fenced",
-               "No replica counts a message that another replica sent before it lost its disk."},
+               "No replica counts a message that another replica sent before it lost its disk, and "
+               "no two disks vote under one generation."},
     PromiseRow{
         "repair keeps its pace",
         "Background repair covers all groups, obeys its rate limits, and slows down for clients."},

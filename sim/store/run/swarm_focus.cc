@@ -28,6 +28,7 @@ constexpr Focus kFocuses[] = {
     {3, DrawDamageRun},
     {8, DrawWideBundlesRun, /*keeps_faults=*/true},
     {1, DrawThrottledRepairRun},
+    {2, DrawReplacedMachineRun},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.

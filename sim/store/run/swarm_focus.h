@@ -41,6 +41,7 @@ void DrawBusyRepairRun(RandomStream& random, Scenario* scenario);
 void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario);
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario);
 void DrawDamageRun(RandomStream& random, Scenario* scenario);
+void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario);
 
 // Makes requests for many strings arrive at the same moment. This focus usually keeps the faults
 // that were drawn. Defined in swarm_bundles.cc.

@@ -89,6 +89,44 @@ void DrawLostDiskRun(RandomStream& random, Scenario* scenario) {
   if (shard.anti_entropy_every == Seconds(1)) shard.anti_entropy_objects = 4;
 }
 
+// A machine is replaced while it repairs its disk. It comes back after its replacement has voted,
+// and finds damage before it hears from the others.
+void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
+  WorldOptions& world = scenario->world;
+  world.shard = {.anti_entropy_every = Milliseconds(250)};
+  world.shard.request_timeout = Milliseconds(250);
+  world.shard.inventory_rate = 4u << random.Below(3);
+  world.shard.resident_objects_max = 2;
+  world.link.latency = LinkOptions().latency;
+  world.disk.sync_latency = DiskOptions().sync_latency;
+  scenario->workload = {.clients = 4,
+                        .objects = 20,
+                        .hot = {},
+                        .think = Milliseconds(40),
+                        .sticky = {},
+                        .attempt_timeout = Milliseconds(50)};
+  const NodeId node(static_cast<uint32_t>(1 + random.Below(world.nodes)));
+  Instant at;
+  const auto then = [&](int64_t pause_ms_max, FaultKind kind) -> Fault& {
+    at = at + random.Between(Milliseconds(pause_ms_max) / 2, Milliseconds(pause_ms_max));
+    return scenario->events.emplace_back(Fault{.at = at, .kind = kind, .node = node});
+  };
+  // A restarted node may need a second to reconnect.
+  then(600, faults::kWipeDisk);
+  then(1, faults::kRestart);
+  then(random.Below(4) == 0 ? 2 << random.Below(8) : 1600, faults::kReplaceMachine);
+  then(1, faults::kRestart);
+  then(1600, faults::kReturnOldMachine);
+  then(1, faults::kIsolate);
+  then(1, faults::kRestart);
+  for (int i = 0; i < 8; ++i) then(30, faults::kBitRot).amount = 1;
+  then(800, faults::kUnblock).node = NodeId();
+  // One node stays away, so that the old machine cannot finish rejoining.
+  then(1, faults::kIsolate).node = NodeId(node.value() % world.nodes + 1);
+  scenario->fault_time = at - Instant() + Seconds(1);
+}
+
 // One node's disk is damaged again and again, while objects come and go.
 void DrawDamageRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);

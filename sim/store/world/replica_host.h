@@ -137,6 +137,8 @@ class ReplicaHost final : public Host, private ClaimReporter {
   void ReplaceMachine();
   // Puts back the disk that ReplaceMachine has set aside, if any. REQUIRES: !running().
   void ReturnOldMachine();
+  // Returns a number that tells the current disk from all others that this host has had.
+  uint32_t disk_number() const { return disks_.current; }
   // Deletes file number `which` (modulo the number of files), or reverts it to the last snapshot if
   // `old` is true. REQUIRES: !running().
   void LoseFile(uint32_t which, bool old) override;
@@ -160,6 +162,7 @@ class ReplicaHost final : public Host, private ClaimReporter {
   struct OldMachine {
     uint32_t data_format;
     bool memory_lost;
+    uint32_t disk_number;
   };
 
   void OnEvaluating(std::string_view object, const model::ObjectState& state) override;
@@ -244,6 +247,9 @@ class ReplicaHost final : public Host, private ClaimReporter {
   // is not reset when the replica is deleted.
   ConfigurationId newest_counted_by_;
   std::optional<OldMachine> old_machine_;
+  struct {
+    uint32_t current = 1, newest = 1;
+  } disks_;
   ShardStats ended_;
   std::unique_ptr<Process> process_;
 };

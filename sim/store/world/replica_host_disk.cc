@@ -66,6 +66,7 @@ void ReplicaHost::WipeDisk() {
   found_old_ = false;
   emptied_ = true;
   disk_.Wipe();
+  disks_.current = ++disks_.newest;
   data_format_ = storage::kOldestDataFormat;
   platter_.Resume(Incarnation(), storage::Sequence());
 }
@@ -100,7 +101,7 @@ void ReplicaHost::ReturnOldDisk() {
 }
 
 void ReplicaHost::ReplaceMachine() {
-  old_machine_ = OldMachine{data_format_, memory_lost_};
+  old_machine_ = OldMachine{data_format_, memory_lost_, disks_.current};
   disk_.SetAside();
   WipeDisk();
 }
@@ -109,6 +110,7 @@ void ReplicaHost::ReturnOldMachine() {
   if (!old_machine_.has_value()) return;
   data_format_ = old_machine_->data_format;
   memory_lost_ = old_machine_->memory_lost;
+  disks_.current = old_machine_->disk_number;
   old_machine_.reset();
   emptied_ = false;
   disk_.PutBack();

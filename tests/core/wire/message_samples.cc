@@ -119,11 +119,12 @@ bool Same(const ElementsReply& a, const ElementsReply& b) {
 }
 bool Same(const RejoinQuery& a, const RejoinQuery& b) {
   return a.round == b.round && a.generation == b.generation && a.known == b.known &&
-         a.known_upto == b.known_upto;
+         a.known_upto == b.known_upto && a.process == b.process;
 }
 bool Same(const RejoinReply& a, const RejoinReply& b) {
   return a.round == b.round && a.known == b.known && a.own == b.own && a.outdated == b.outdated &&
-         a.others == b.others && a.data_format == b.data_format;
+         a.others == b.others && a.refused == b.refused && a.process == b.process &&
+         a.known_upto == b.known_upto && a.data_format == b.data_format;
 }
 bool Same(const CompareQuery& a, const CompareQuery& b) {
   return a.object == b.object && a.round == b.round && a.entry == b.entry && a.after == b.after &&
@@ -283,6 +284,9 @@ std::vector<Message> AllKinds() {
   all.emplace_back(RowMessage{
       {{Bitmap::Kind::kVoted, UINT64_MAX, UINT64_MAX}, {Bitmap::Kind::kCurrent, 2, 0}}, {}});
   all.emplace_back(WaiterNotice{"q", NodeId(4), {{7, EntryId(9), {1, UINT64_MAX}}}, true});
+  all.emplace_back(RejoinQuery{.generation = Generation(3), .process = UINT64_MAX});
+  all.emplace_back(
+      RejoinReply{.known = {}, .own = {}, .refused = true, .process = 7, .known_upto = 8});
   return all;
 }
 

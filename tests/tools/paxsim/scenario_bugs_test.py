@@ -22,7 +22,6 @@ CASES = [
     ("DeadlinesAskedOnce", "one_object_cut_off", 1),
     ("DeliveredNotPending", "consumer_groups", 1),
     ("EarlierGenerationBelieved", "wiped_disk_rejoins", 20),
-    ("EmptyDiskRemembersLogs", "whole_nodes", 796),
     ("EmptyDiskTakenForNew", "first_entries_forgotten", 1),
     ("ExpiredKeyTold", "expiring_keys", 1),
     ("ExpiryInWholeSeconds", "expiring_keys", 1),

@@ -10,6 +10,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kFencesForgotten", "Rejoining.OneAnswerThatRemembersFencesAReplacedMachine"},
         {"kStaleAnswerCounts", "Rejoining.TheAnswerOfAReplacedMachineDoesNotCount"},
         {"kStaleDiskRejoinsAsIs", "Rejoining.AReplacedMachineThatRepairsAnObjectStops"},
+        {"kRefillingDiskNotFenced", "Rejoining.AMachineThatWasReplacedWhileItRefilledStops"},
+        {"kEmptyDiskRemembersLogs", "Rejoining.ANewDiskIsNotJudgedByTheLogOfOneThatWasNeverMet"},
         {"kEarlierGenerationBelieved", "Rejoining.LateMessagesOfAnEarlierGenerationAreDisregarded"},
         {"kInventoryOfOne", "Inventory.EndsWhenEnoughOthersHaveNamedAllTheirObjects"},
         {"kInventoryEndsUnsynced", "Inventory.EndsOnlyWhenWhatItHasLearntIsDurable"},

@@ -38,6 +38,16 @@ struct RejoiningReplica : LoneReplica {
     rejoining.Receive(from, query);
     return network.Take<RejoinReply>().at(0).second;
   }
+  // Both others know this generation of the replica.
+  void AnswerAll(const RejoinQuery& query, uint32_t known, bool may_be_new = false) {
+    for (const NodeId node : {n2, n3}) Answer(node, query, known, may_be_new);
+    Sync();
+  }
+  RejoinReply DurableReplyTo(const RejoinQuery& query) {
+    rejoining.Receive(n2, query);
+    Sync();
+    return network.Take<RejoinReply>().at(0).second;
+  }
   RejoinQuery BeginAndAsk() {
     rejoining.Begin();
     Sync();
@@ -56,7 +66,7 @@ TEST(Rejoining, ALostDiskVotesAgainOnceAllOthersKnowOfIt) {
   EXPECT_EQ(query.generation, Generation()) << "nothing to announce before it is known which";
   EXPECT_FALSE(replica.members.generations->knows_all);
   replica.Answer(n2, query, 0);
-  replica.Answer(n3, query, 4);  // it has been lost before
+  replica.Answer(n3, query, 3);  // it has been lost before
 
   query = replica.Asked();
   EXPECT_EQ(query.generation, Generation(5));
@@ -84,11 +94,11 @@ TEST(Rejoining, AnAnswerCountsForItsOwnQuestionOnly) {
   replica.Answer(n2, first, 0);
   replica.Answer(n3, first, 0);
   const RejoinQuery second = replica.Asked();
-  replica.Answer(n2, second, 1);
-  replica.Answer(n3, first, 1);
+  replica.Answer(n2, second, 2);
+  replica.Answer(n3, first, 2);
   replica.Sync();
   EXPECT_TRUE(replica.members.generations.rejoining());
-  replica.Answer(n3, second, 1);
+  replica.Answer(n3, second, 2);
   replica.Sync();
   EXPECT_FALSE(replica.members.generations.rejoining());
 }
@@ -121,7 +131,7 @@ TEST(Rejoining, ANewClusterBeginsOnlyWhereAllDisksWereEmpty) {
   was_lost.Answer(n3, query, 0, /*may_be_new=*/false);
   was_lost.Sync();
   EXPECT_TRUE(was_lost.members.generations.rejoining());
-  EXPECT_EQ(was_lost.Asked().generation, Generation(1));
+  EXPECT_EQ(was_lost.Asked().generation, Generation(2));
 }
 
 TEST(Rejoining, WhatIsLostMeanwhileIsAnnouncedAsWell) {
@@ -131,15 +141,16 @@ TEST(Rejoining, WhatIsLostMeanwhileIsAnnouncedAsWell) {
   replica.Answer(n3, query, 0);
   query = replica.Asked();
   replica.rejoining.Begin();  // something more is gone
-  replica.Answer(n2, query, 1);
-  replica.Answer(n3, query, 1);
+  replica.Answer(n2, query, 2);
+  replica.Answer(n3, query, 2);
   replica.Sync();
   EXPECT_TRUE(replica.members.generations.rejoining());
   EXPECT_EQ(replica.told_voting, 0);
   query = replica.Asked();
-  replica.Answer(n2, query, 1);
-  replica.Answer(n3, query, 1);
-  EXPECT_EQ(replica.Asked().generation, Generation(2));
+  replica.Answer(n2, query, 2);
+  replica.Answer(n3, query, 2);
+  replica.Sync();
+  EXPECT_EQ(replica.Asked().generation, Generation(3));
 }
 
 TEST(Rejoining, AloneThereIsNobodyWhoRemembers) {
@@ -205,9 +216,86 @@ TEST(Rejoining, ARepairThatARestartInterruptsIsNotTakenForAReplacement) {
 
   RejoiningReplica after;
   GenerationTrackerPeer{after.members.generations}.state() = before.store().generations();
-  after.Answer(n2, after.BeginAndAsk(), 1);
-  after.Sync();
+  after.AnswerAll(after.BeginAndAsk(), 1);
   EXPECT_FALSE(after.failure.has_value());
+  after.AnswerAll(after.Asked(), 1);
+  EXPECT_EQ(after.told_voting, 0) << "it may have lost votes of generation 1 too";
+  after.AnswerAll(after.Asked(), 1);
+  after.AnswerAll(after.Asked(), 2);
+  EXPECT_EQ(after.told_voting, 1);
+}
+
+TEST(Rejoining, AMachineThatWasReplacedWhileItRefilledStops) {
+  RejoiningReplica replica(kLostDisk);
+  replica.AnswerAll(replica.BeginAndAsk(), 0);
+  replica.AnswerAll(replica.Asked(), 2);
+  replica.Answer(n2, replica.BeginAndAsk(), 4);
+  replica.Sync();
+  EXPECT_TRUE(replica.failure.has_value());
+  EXPECT_EQ(replica.members.spoken_as.at(n2), Generation(2));
+}
+
+TEST(Rejoining, AnOldCopyThatRepairsAnObjectStops) {
+  RejoiningReplica replica, peer;
+  peer.members.generations.LearnLogLength(n2, 1000);
+  replica.rejoining.Receive(n2, peer.ReplyTo(n2, replica.BeginAndAsk()));
+  replica.Sync();
+  EXPECT_TRUE(replica.failure.has_value());
+}
+
+TEST(Rejoining, AGenerationIsGrantedToOneDisk) {
+  RejoiningReplica replica;
+  const auto grants = [&](uint32_t generation, uint64_t process) {
+    return !replica.DurableReplyTo({.generation = Generation(generation), .process = process})
+                .refused;
+  };
+  EXPECT_FALSE(grants(1, 7)) << "it is reserved for the disk of generation 0";
+  EXPECT_TRUE(grants(2, 7));
+  EXPECT_FALSE(grants(2, 9));
+  EXPECT_TRUE(grants(2, 7)) << "the query may be repeated";
+  EXPECT_FALSE(grants(3, 9));
+  EXPECT_TRUE(grants(3, 0)) << "the disk of generation 2 repairs an object";
+}
+
+TEST(Rejoining, AGenerationThatMayBelongToAnotherDiskIsGivenUp) {
+  // The peer refuses it, or has lost its own disk since its first reply.
+  for (const bool refused : {true, false}) {
+    RejoiningReplica replica(kLostDisk);
+    replica.AnswerAll(replica.BeginAndAsk(), 0);
+    const RejoinQuery query = replica.Asked();
+    RejoinReply reply{query.round, Generation(2), Generation()};
+    reply.refused = refused;
+    reply.process = refused ? 0 : 7;
+    replica.rejoining.Receive(n2, reply);
+    replica.Answer(n3, query, 2);
+    EXPECT_EQ(replica.Asked().generation, Generation(4));
+  }
+}
+
+TEST(Rejoining, OnlyTheFirstEmptyDiskOfANodeMayBootstrap) {
+  RejoiningReplica replica(kLostDisk);
+  replica.BeginAndAsk();
+  EXPECT_TRUE(replica.DurableReplyTo({1, Generation(), /*blank=*/6}).may_be_new);
+  EXPECT_TRUE(replica.store().generations().MayBeNew(n2, 6));
+  EXPECT_FALSE(replica.DurableReplyTo({2, Generation(), /*blank=*/10}).may_be_new);
+}
+
+TEST(Rejoining, AnEmptyDiskThatWasReplacedDoesNotBootstrap) {
+  RejoiningReplica replica(kLostDisk);
+  replica.AnswerAll(replica.BeginAndAsk(), 2, /*may_be_new=*/true);
+  EXPECT_FALSE(replica.members.generations->knows_all);
+  EXPECT_EQ(replica.Asked().generation, Generation(4));
+}
+
+TEST(Rejoining, ANewDiskIsNotJudgedByTheLogOfOneThatWasNeverMet) {
+  RejoiningReplica replica(kLostDisk);
+  replica.BeginAndAsk();
+  Heartbeat beat = Healthy();
+  beat.log_upto = 5;
+  replica.heartbeats.Receive(n2, Generation(), beat);
+  const RejoinReply reply = replica.DurableReplyTo({1, Generation(), /*blank=*/6});
+  EXPECT_TRUE(reply.may_be_new);
+  EXPECT_EQ(reply.known_upto, 0u);
 }
 
 TEST(Rejoining, WhoIsAskedAsANewerGenerationStopsWithoutAnAnswer) {

@@ -137,7 +137,7 @@ TEST(LostMemory, AnOldDiskThatComesBackIsNoticed) {
   ReturnOldDisk(cluster, n3);
   cluster.Start(n3);
   const auto begun_anew = [&] {
-    return cluster.serving(n3) && cluster.HostOf(n3, "k").generations().own == Generation(1);
+    return cluster.serving(n3) && cluster.HostOf(n3, "k").generations().own == Generation(2);
   };
   EXPECT_TRUE(cluster.RunUntil(begun_anew, Seconds(5)));
   EXPECT_EQ(cluster.Ask(n3, "GET k"), "\"w4\"");

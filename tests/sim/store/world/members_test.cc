@@ -254,6 +254,78 @@ TEST(Members, WhoHasLostItsLogHasNotTakenOverAnyMore) {
   EXPECT_THAT(cluster.At(n1).membership().taken_over, ElementsAre(n1, n3, n4));
 }
 
+TEST(Members, AnAddedDiskThatWasReplacedDoesNotJoinAsItsReplacement) {
+  Growing cluster(Milliseconds(100));
+  cluster.WriteSome("v");
+  const MemberChange addition = cluster.Add(n4);
+  cluster.Pause(n4);
+  ASSERT_EQ(cluster.Make(n1, addition), "");
+  ReplaceMachine(cluster, n4);
+  cluster.StartAgain(n4);
+  cluster.RunFor(Seconds(5));
+  ASSERT_EQ(cluster.Make(n1, cluster.Add(n5)), "");
+  const Generation of_replacement = cluster.host(n4, ShardId()).generations().own;
+  ReturnOldMachine(cluster, n4);
+  cluster.RunFor(Seconds(1));
+  cluster.StartAgain(n4);
+  ReplicaHost& old = cluster.host(n4, ShardId());
+  ASSERT_TRUE(
+      cluster.RunUntil([&] { return old.holds() && old.generations().announced; }, Seconds(10)));
+  EXPECT_GT(old.generations().own, of_replacement);
+}
+
+// Flips a bit in each copy of `text` on the disk.
+void Damage(DiskModel& disk, const std::string& text) {
+  for (const std::string& file : disk.DurableNames()) {
+    const std::string bytes = *disk.DurableContents(file, 0, disk.DurableDataEnd(file));
+    for (size_t at = bytes.find(text); at != bytes.npos; at = bytes.find(text, at + 1))
+      ASSERT_TRUE(disk.FlipBit(file, at, 3).ok());
+  }
+}
+
+TEST(Members, AMachineThatWasReplacedWhileItRefilledFormsNoMajority) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.shard.inventory_rate = 1;
+  options.shard.silent_heartbeats_max = 20;  // Node 2 keeps accepting requests while it is cut off.
+  options.shard.anti_entropy_every = Milliseconds(50);
+  Cluster cluster(options, 1);
+  ReplicaHost& host = cluster.host(n1, ShardId());
+  ASSERT_EQ(cluster.Ask(n2, "SET k old"), "OK");
+  ASSERT_EQ(cluster.Ask(n2, "SET other precious"), "OK");
+  for (int machine = 0; machine < 2; ++machine) {
+    ReplaceMachine(cluster, n1);
+    cluster.Start(n1);
+    cluster.AwaitServing(n1);
+    ASSERT_TRUE(cluster.RunUntil([&] { return host.generations().announced; }, Seconds(5)));
+    cluster.RunFor(Milliseconds(500));
+    ASSERT_FALSE(host.generations().knows_all);
+    ASSERT_FALSE(host.shard()->Inspect("k").recovering);
+  }
+  ASSERT_TRUE(cluster.RunUntil([&] { return host.generations().knows_all; }, Seconds(20)));
+  cluster.RunFor(Seconds(1));
+  cluster.Isolate(n2);
+  ASSERT_EQ(cluster.Ask(n1, "SET k new"), "OK");
+  cluster.network().ResetConnection(n1, n2);  // Otherwise the write would reach node 2 later.
+
+  ReturnOldMachine(cluster, n1);
+  cluster.Isolate(n1);
+  cluster.RunFor(Milliseconds(10));
+  cluster.Start(n1);
+  cluster.AwaitServing(n1);
+  Damage(host.disk(), "precious");
+  ASSERT_TRUE(cluster.RunUntil([&] { return !host.generations().announced; }, Seconds(1)));
+  cluster.HealNetwork();
+  cluster.Isolate(n3);
+  for (const Instant end = cluster.now() + Seconds(5); cluster.now() < end;) {
+    ASSERT_NE(cluster.Ask(n2, "GET k"), "\"old\"");
+    ASSERT_TRUE(cluster.RunFor(Milliseconds(100)));
+  }
+  cluster.HealAll();
+  EXPECT_TRUE(cluster.Converges());
+  cluster.RunFor(Seconds(2));
+  EXPECT_EQ(cluster.Ask(n2, "GET k"), "\"new\"");
+}
+
 TEST(Members, ANewOneHearsThoseThatLostADiskBefore) {
   Growing cluster(Milliseconds(100));
   WipeDisk(cluster, n1);
@@ -314,6 +386,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kChangeNotCompared", "Members.TwoChangesAtOnceAreMadeOneAfterTheOther"},
         {"kTakeoverLeavesPromises", "Members.PromisesAreTakenOver"},
         {"kTakeoverNotFlushed", "Members.ElementsThatWereTakenOverSurviveAPowerCut"},
+        {"kRefillingDiskNotFenced",
+         "Members.AMachineThatWasReplacedWhileItRefilledFormsNoMajority"},
         {"kRejoinsAmongFormerMembers", "Members.ALostDiskIsToldToTheMemberThatWasJustAdded"},
         {"kGenerationsNotHandedOn", "Members.ANewOneHearsThoseThatLostADiskBefore"},
         {"kEarlyMessagesDropped", "Members.NoWriteWaitsForATimeOut"},

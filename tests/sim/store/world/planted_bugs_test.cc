@@ -226,7 +226,7 @@ std::string AReplacedMachineStaysFenced(uint64_t seed) {
   cluster.MayFail();
   cluster.WriteSome("v");
   const auto has_rejoined = [&cluster](NodeId node) {
-    return cluster.serving(node) && cluster.HostOf(node, "k").generations().own == Generation(1);
+    return cluster.serving(node) && cluster.HostOf(node, "k").generations().own != Generation();
   };
   SnapshotDisk(cluster, n1);
   WipeDisk(cluster, n1);
