@@ -78,6 +78,16 @@ struct VersionDigest {
     EntryId chosen;
   };
   std::vector<Item> items;
+  // Identifies the value that the sender has for a chosen entry.
+  struct Checksum {
+    std::string object;
+    EntryId entry;
+    uint32_t value = 0;
+    friend bool operator==(const Checksum&, const Checksum&) = default;
+  };
+  // The checksums of some objects, which need not be in the range
+  // (core/replica/repair/value_comparer.h).
+  std::vector<Checksum> checksums = {};
 };
 
 // The answer to a VersionDigest. `differ` is the number of listed objects whose versions differ. If

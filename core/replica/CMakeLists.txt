@@ -1,6 +1,6 @@
 paxosstore_library(core_replica PLANTED
   SOURCES context/observer.cc objects/entry_effects.cc objects/object_names.cc elements/held_entries.cc requests/change_watch.cc
-    context/generation_tracker.cc objects/log_writer.cc
+    context/generation_tracker.cc objects/log_writer.cc repair/value_comparer.cc
     context/invariants.cc objects/invariants.cc elements/invariants.cc elements/open_copies.cc requests/invariants.cc repair/invariants.cc
     membership/invariants.cc rows/active_rows.cc rows/bundle_sender.cc rows/invariants.cc
   PLANTED_SOURCES

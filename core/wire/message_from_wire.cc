@@ -100,6 +100,8 @@ absl::Status Read(const wire::VersionDigest& in, VersionDigest& out) {
   for (const wire::VersionDigest::Item& item : in.items()) {
     out.items.push_back({item.object(), EntryId(item.chosen())});
   }
+  for (const wire::VersionDigest::Checksum& checksum : in.checksums())
+    out.checksums.push_back({checksum.object(), EntryId(checksum.entry()), checksum.value()});
   return absl::OkStatus();
 }
 

@@ -102,6 +102,12 @@ struct BodyToWire {
       added.set_object(item.object);
       added.set_chosen(item.chosen.value());
     }
+    for (const VersionDigest::Checksum& checksum : in.checksums) {
+      wire::VersionDigest::Checksum& added = *to.add_checksums();
+      added.set_object(checksum.object);
+      added.set_entry(checksum.entry.value());
+      added.set_value(checksum.value);
+    }
   }
   void operator()(const VersionDigestReply& in) const {
     out.mutable_version_digest_reply()->set_round(in.round);

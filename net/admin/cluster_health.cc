@@ -68,6 +68,9 @@ std::string Trouble(const std::string& cluster_name, const NodeHealth& node,
   const bool tells = !node.info->Text("shards_held").empty();
   if (holdings.unknown > 0 || (tells && node.info->Number("shards_held") < holdings.due))
     return "has not received its slot assignment yet";
+  if (const uint64_t diverged = node.info->Number("objects_diverged"); diverged > 0)
+    return std::to_string(diverged) +
+           " objects have diverged from another node: its log names them";
   const std::string awaited = node.info->Text("awaited_nodes");
   if (!awaited.empty()) return "cannot vote until it has heard from node " + awaited;
   if (node.info->Number("quorum_reachable") == 0)

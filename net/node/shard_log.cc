@@ -2,6 +2,10 @@
 
 #include <spdlog/logger.h>
 
+#include <algorithm>
+
+#include "absl/strings/escaping.h"
+
 namespace paxosstore {
 
 void ShardLog::OnOpened(const EntryStore& store, bool is_member, Instant now) {
@@ -61,6 +65,13 @@ void ShardLog::Poll(const ShardStats& now) {
         shard_, now.quarantine_files, now.quarantine_bytes, folder_);
   } else if (now.quarantine_files == 0 && before_.quarantine_files > 0) {
     log_->info("shard {}: the content of the damaged files is restored; they are removed", shard_);
+  }
+  for (const ShardStats::Divergence& one : now.diverged) {
+    if (std::ranges::binary_search(before_.diverged, one)) continue;
+    log_->error(
+        "shard {}: replicas have diverged: node {} has a different value for version {} of \"{}\"; "
+        "see PaxosStoreReplicasDiverged in docs/MONITORING.md",
+        shard_, one.peer.value(), one.entry.value(), absl::CHexEscape(one.object));
   }
   // A node copies objects after it was down or lost files of an engine. Log once, when copying
   // ends.

@@ -100,6 +100,8 @@ inline constexpr MetricField<ShardStats> kShardMetrics[] = {
      "Objects on which this node may have lost votes."},
     {&ShardStats::objects_behind, "objects_behind",
      "Objects that lack elements, or differed from another replica at the last comparison."},
+    {&ShardStats::objects_diverged, "objects_diverged",
+     "Objects for which another replica has a different value with the same version."},
     {&ShardStats::shards_held, "shards_held", "Shards in which this node votes."},
     {&ShardStats::shards_restoring, "shards_restoring",
      "Shards that have not restored all the data that this node may have lost."},

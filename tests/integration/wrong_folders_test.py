@@ -91,6 +91,27 @@ class WrongFolders(unittest.TestCase):
         subprocess.run([self.paxosctl, "recover-keys", nodes.config(1), "--yes"], capture_output=True, check=True)
         self.assertEqual(nodes.ask(1, ("GET", "k")), [None])
 
+    def test_folders_of_two_copies_of_a_cluster_are_reported_as_diverged(self):
+        nodes = self.cluster("v")
+        for number in nodes.numbers:
+            shutil.copytree(nodes.data(number), nodes.data(number) + "-copy")
+        for value, exchanged in (("one", nodes.numbers), ("two", [3])):
+            nodes.start(1, 2, 3)
+            nodes.ask(1, ("SET", "split", value, "NX"))
+            for number in nodes.numbers:
+                self.assertEqual(nodes.ask(number, ("GET", "split")), [value])
+            nodes.stop(1, 2, 3)
+            for data in map(nodes.data, exchanged):
+                for old, new in (("", "-aside"), ("-copy", ""), ("-aside", "-copy")):
+                    os.rename(data + old, data + new)
+        nodes.start(1, 2, 3)
+        self.await_log(nodes, 3, 'has a different value for version 1 of "split"')
+        health = subprocess.run([self.paxosctl, "health", nodes.config(1)], capture_output=True, text=True, check=False)
+        self.assertNotEqual(health.returncode, 0)
+        self.assertIn("objects have diverged", health.stdout)
+        nodes.ask(1, ("DEL", "split"), ("SET", "split", "right"))
+        self.assertEqual(nodes.ask(3, ("GET", "split")), ["right"])
+
     def test_a_file_of_another_log_is_refused(self):
         nodes, other = self.cluster("own"), self.cluster("foreign", times=5, name="other")
         shutil.copy(self.shard(other, 1) / "log-000001", self.shard(nodes, 1))

@@ -58,6 +58,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} sees two processes with the same node id."
 
+      - alert: PaxosStoreReplicasDiverged
+        expr: paxosstore_objects_diverged > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} and another node have different values for the same version of a key."
+
       - alert: PaxosStoreDiskFull
         expr: paxosstore_disk_full == 1
         for: 1m

@@ -25,8 +25,8 @@ NODE is the configuration file of any node of the cluster, or the client address
 
 Exit codes, for scripts that stop one node after another:
   0 every node is up and complete: it is safe to stop any one of them
-  1 the cluster serves, but do not stop another node; or the disk of a node is full, or two
-    processes claim the id of one node
+  1 the cluster serves, but do not stop another node; or the disk of a node is full, two
+    processes claim the id of one node, or two nodes have different values for a version of a key
   2 some slots are not served (it prints how many, and their nodes), some objects are not served
     (it names the first ones), no node could be asked, or the file cannot be read)";
 

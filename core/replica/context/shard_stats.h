@@ -33,6 +33,15 @@ struct ShardStats {
   // The nodes that have yet to acknowledge this replica's loss of data, before it can vote on the
   // affected objects again.
   std::vector<NodeId> awaited;
+  // An object for whose chosen `entry` this replica and `peer` have different values.
+  struct Divergence {
+    std::string object;
+    EntryId entry;
+    NodeId peer;
+    friend auto operator<=>(const Divergence&, const Divergence&) = default;
+  };
+  // The differences that `objects_diverged` counts, in ascending order.
+  std::vector<Divergence> diverged;
 };
 
 enum class CounterGroup : uint8_t { kRequests, kLog, kReads, kReplicas, kElements, kNow };

@@ -63,6 +63,7 @@ void AntiEntropy::Start() {
     const bool is_due = !std::exchange(step_.hurried, false) && !step_.reading;
     if (is_due && !core_->backlog.IsFull()) NextStep();
     if (!core_->failed) scrubber_.Step();
+    if (!core_->failed) values_.DropResolved();
     if (!core_->failed) elements_->comparer.CompareSome();
     if (!core_->failed) Start();
   }));
@@ -170,15 +171,18 @@ void AntiEntropy::SendDigest(VersionDigest digest, bool last) {
   step_.begun = core_->Now();
   cursor_ = std::max(digest.after, digest.upto);
   if (last && !PLANTED_BUG(kAntiEntropyGoesRoundOnce)) cursor_ = std::string();
+  digest.checksums = values_.TakeChecksums();
   digest.upto = cursor_;
   std::vector<NodeId> told;
   for (const Group* group : members_->groups.all()) {
     if (std::ranges::any_of(told, [group](NodeId node) { return group->Contains(node); })) continue;
     const NodeId peer = told.emplace_back(ChoosePeer(*group));
     VersionDigest shared = digest;
-    std::erase_if(shared.items, [&](const VersionDigest::Item& item) {
-      return !members_->groups.Share(peer, item.object);
-    });
+    const auto is_foreign = [&](const auto& one) {
+      return !members_->groups.Share(peer, one.object);
+    };
+    std::erase_if(shared.items, is_foreign);
+    std::erase_if(shared.checksums, is_foreign);
     members_->Send(peer, std::make_shared<const Message>(std::move(shared)));
     if (PLANTED_BUG(kOneGroupCompared)) break;
   }
@@ -267,6 +271,7 @@ uint32_t AntiEntropy::Settle() {
 // --- messages from other replicas
 
 void AntiEntropy::Receive(NodeId from, const VersionDigest& digest) {
+  values_.Receive(from, digest.checksums);
   Page nothing_yet;
   nothing_yet.upto = digest.after;
   Compare(from, digest, std::move(nothing_yet));

@@ -3,7 +3,7 @@
 // each such object. This finds what no access touches: missed entries, and pending ones whose
 // proposer is gone. A step is small, so that repair never starves clients. If this replica holds
 // several groups (sets of slots on the same nodes), the digest goes to at least one replica of each
-// group.
+// group. A digest also carries checksums of some values (value_comparer.h).
 #ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_ANTI_ENTROPY_H_
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_ANTI_ENTROPY_H_
 
@@ -20,6 +20,7 @@
 #include "core/replica/repair/inventory.h"
 #include "core/replica/repair/recovery.h"
 #include "core/replica/repair/scrubber.h"
+#include "core/replica/repair/value_comparer.h"
 
 namespace paxosstore {
 
@@ -34,7 +35,8 @@ class AntiEntropy {
         recovery_(recovery),
         inventory_(inventory),
         damaged_(damaged),
-        scrubber_(core, &members->groups) {}
+        values_(core),
+        scrubber_(core, &members->groups, [this](const std::string& name) { values_.Add(name); }) {}
 
   // Starts the periodic background comparison with other replicas.
   void Start();
@@ -107,6 +109,7 @@ class AntiEntropy {
   Recovery* recovery_;
   Inventory* inventory_;
   DamagedFiles* damaged_;
+  ValueComparer values_;
   Scrubber scrubber_;
 
   // The name of the last object offered to a peer for comparison. Empty if the next step starts

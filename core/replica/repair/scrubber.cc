@@ -25,8 +25,11 @@ void Scrubber::Step() {
 void Scrubber::ReadNext() {
   core_->seam.executor->Post(core_->Guarded([this] {
     const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
-    if (name.has_value() && groups_->Of(*name) != nullptr)
-      bytes_ += core_->seam.store->Scrub(*name);
+    if (name.has_value() && groups_->Of(*name) != nullptr) {
+      const std::string object(*name);
+      bytes_ += core_->seam.store->Scrub(object);
+      if (!core_->failed) on_read_(object);
+    }
     left_ = name.has_value() && bytes_ < core_->options.CappedBytes(kBytesAtOnce) ? left_ - 1 : 0;
     if (left_ > 0) ReadNext();
   }));

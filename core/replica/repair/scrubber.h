@@ -4,6 +4,9 @@
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_SCRUBBER_H_
 
 #include <cstdint>
+#include <functional>
+#include <string>
+#include <utility>
 
 #include "core/cluster/held_groups.h"
 #include "core/replica/context/shard_core.h"
@@ -13,7 +16,12 @@ namespace paxosstore {
 
 class Scrubber {
  public:
-  Scrubber(ShardCore* core, const HeldGroups* groups) : core_(core), groups_(groups) {}
+  using ReadFn = std::function<void(const std::string& object)>;
+
+  // `on_read` is called after each object that was read.
+  Scrubber(
+      ShardCore* core, const HeldGroups* groups, ReadFn on_read = [](const std::string&) {})
+      : core_(core), groups_(groups), on_read_(std::move(on_read)) {}
 
   // Reads the next ShardOptions::scrub_objects objects back from disk to detect corruption, within
   // a byte budget. Each is read in a separate task of the executor, because some are large.
@@ -27,6 +35,7 @@ class Scrubber {
 
   ShardCore* core_;
   const HeldGroups* groups_;
+  ReadFn on_read_;
   ObjectRound round_;
   uint32_t left_ = 0;  // The number of objects that this step may still read.
   // The bytes read from disk and not yet covered by the per-step byte budget. Each step subtracts

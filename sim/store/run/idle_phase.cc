@@ -30,6 +30,7 @@ std::optional<std::string> FindInCounters(const ShardStats& stats, const ShardOp
   if (stats.shards_incomplete > 0) return "does not report itself as complete";
   if (stats.shards_stalled > 0) return "reports a stalled disk";
   if (stats.objects_recovering > 0) return "counts objects as recovering";
+  if (stats.objects_diverged > 0) return "counts objects as diverged";
   if (stats.objects_behind > 0) return "counts objects as behind";
   if (stats.resident_objects > options.resident_objects_max ||
       stats.resident_bytes > options.resident_bytes_max) {

@@ -40,6 +40,7 @@ struct BodySize {
   uint64_t operator()(const VersionDigest& m) const {
     uint64_t bytes = m.after.size() + m.upto.size();
     for (const VersionDigest::Item& item : m.items) bytes += kItemBytes + item.object.size();
+    for (const auto& checksum : m.checksums) bytes += kItemBytes + checksum.object.size();
     return bytes;
   }
   uint64_t operator()(const ListQuery& m) const { return m.after.size(); }

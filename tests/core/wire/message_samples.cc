@@ -87,7 +87,8 @@ bool Same(const VersionDigest& a, const VersionDigest& b) {
   auto same_item = [](const auto& x, const auto& y) {
     return x.object == y.object && x.chosen == y.chosen;
   };
-  return a.round == b.round && a.after == b.after && a.upto == b.upto &&
+  return a.round == b.round && a.checksums == b.checksums && a.after == b.after &&
+         a.upto == b.upto &&
          std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), same_item);
 }
 bool Same(const VersionDigestReply& a, const VersionDigestReply& b) {
@@ -284,6 +285,7 @@ std::vector<Message> AllKinds() {
   all.emplace_back(RowMessage{
       {{Bitmap::Kind::kVoted, UINT64_MAX, UINT64_MAX}, {Bitmap::Kind::kCurrent, 2, 0}}, {}});
   all.emplace_back(WaiterNotice{"q", NodeId(4), {{7, EntryId(9), {1, UINT64_MAX}}}, true});
+  all.emplace_back(VersionDigest{7, "", "", {}, {{"k", EntryId(3), UINT32_MAX}}});
   all.emplace_back(RejoinQuery{.generation = Generation(3), .process = UINT64_MAX});
   all.emplace_back(
       RejoinReply{.known = {}, .own = {}, .refused = true, .process = 7, .known_upto = 8});

@@ -109,6 +109,17 @@ tests:
             exp_annotations: {summary: "bad sees two processes with the same node id."}
   - interval: 1m
     input_series:
+      - {series: 'paxosstore_objects_diverged{cluster="bad",instance="bad"}', values: '0 1+0x80'}
+      - {series: 'paxosstore_objects_diverged{cluster="good",instance="good"}', values: '0+0x80'}
+    alert_rule_test:
+      - {alertname: PaxosStoreReplicasDiverged, eval_time: 0m, exp_alerts: []}
+      - alertname: PaxosStoreReplicasDiverged
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, instance: bad}
+            exp_annotations: {summary: "bad and another node have different values for the same version of a key."}
+  - interval: 1m
+    input_series:
       - {series: 'paxosstore_disk_full{cluster="bad",instance="bad"}', values: '1+0x80'}
       - {series: 'paxosstore_disk_full{cluster="good",instance="good"}', values: '0+0x80'}
     alert_rule_test:

@@ -69,6 +69,26 @@ TEST(AntiEntropy, EachStepNamesTheNextFewObjectsAndTheLastOneBeginsAnew) {
   EXPECT_EQ(replica.core.Now() - begun, Seconds(4));
 }
 
+TEST(AntiEntropy, ReportsADifferentValueOfTheSameVersionUntilItIsOverwritten) {
+  ComparingReplica replica, peer;
+  replica.Learn("k", 1, storage::MakeValue(1, "one"));
+  peer.Learn("k", 1, storage::MakeValue(1, "two"));
+  peer.Learn("a", 2, storage::MakeValue(2, "newer"));
+  peer.anti_entropy.Start();
+  peer.Run(Seconds(3));
+  for (const auto& [to, digest] : peer.network.Take<VersionDigest>())
+    replica.anti_entropy.Receive(n2, digest);
+  replica.anti_entropy.Start();
+  replica.Run(Seconds(100));
+  EXPECT_EQ(replica.core.stats.objects_diverged, 1u);
+  EXPECT_THAT(replica.core.stats.diverged,
+              ElementsAre(ShardStats::Divergence{"k", EntryId(1), n2}));
+
+  replica.Learn("k", 2, storage::MakeValue(2, "right"));
+  replica.Run(Seconds(2));
+  EXPECT_EQ(replica.core.stats.objects_diverged, 0u);
+}
+
 TEST(AntiEntropy, GivesNoValuesToAFullConnection) {
   ComparingReplica replica({ShardOptions(), false, 3});
   replica.network.TakeAll();
