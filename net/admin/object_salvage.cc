@@ -15,6 +15,7 @@
 #include "core/model/lists/list_span.h"
 #include "core/model/rebuild.h"
 #include "core/replica/requests/writer.h"
+#include "storage/damaged_object.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -22,9 +23,11 @@ namespace {
 // The search for the end of a damaged range varies only this many leading bytes of a name.
 constexpr size_t kProbeBytesMax = 32;
 
-// Copies the elements of `view` over `elements`, and skips damaged ranges. Older elements stay only
-// in these ranges, and behind the end of an unfinished import.
-absl::Status CopyReadable(const ElementView& view, bool is_import, ElementOverlay* elements) {
+// Copies the elements of `view` over `elements`, and skips damaged ranges. Older elements are
+// deleted where the view shows that they are gone. `progress` is that of an unfinished import.
+absl::Status CopyReadable(const ElementView& view, std::string_view progress,
+                          ElementOverlay* elements) {
+  const bool has_unknown_gaps = progress.ends_with(storage::kDamagedProgress);
   std::string unread = model::CollectionBegin(0);  // the first name after those that were copied
   for (std::string from = unread; !from.empty();
        from = model::PrefixEnd(from.substr(0, kProbeBytesMax))) {
@@ -37,12 +40,12 @@ absl::Status CopyReadable(const ElementView& view, bool is_import, ElementOverla
         elements->Put(back->name(), std::string(back->value()));
     }
     for (; cursor->Valid(); cursor->Next()) {
-      elements->DeleteRange(from, cursor->name());
+      if (!has_unknown_gaps) elements->DeleteRange(from, cursor->name());
       elements->Put(cursor->name(), std::string(cursor->value()));
       from = unread = std::string(cursor->name()) + '\0';
     }
     if (absl::IsDataLoss(cursor->status())) continue;
-    if (!is_import) elements->DeleteRange(from, {});
+    if (progress.empty()) elements->DeleteRange(from, {});
     return cursor->status();
   }
   return absl::OkStatus();
@@ -83,8 +86,8 @@ absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* obj
       object->value = remains.value;
     }
     for (const StorageEngine* engine : remains.engines) {
-      RETURN_IF_ERROR(CopyReadable(*engine->Snapshot(name), engine->Applied(name) == EntryId(),
-                                   &object->elements));
+      RETURN_IF_ERROR(
+          CopyReadable(*engine->Snapshot(name), engine->ImportProgress(name), &object->elements));
     }
     object->entry = entry;
   }

@@ -30,9 +30,12 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(FileSystem& files
   if (!entries.ok()) return storage::WithFile(folder, entries.status());
   copy->entries_ = *std::move(entries);
   storage::EngineSet::Engines engines;
-  ASSIGN_OR_RETURN(engines[0], storage::BitcaskEngine::Open(disk, executor, {}, {}));
-  ASSIGN_OR_RETURN(engines[1], storage::LsmEngine::Open(disk, executor, {}, {}));
-  ASSIGN_OR_RETURN(engines[2], storage::MainDeltaEngine::Open(disk, executor, {}, {}));
+  ASSIGN_OR_RETURN(engines[0],
+                   storage::BitcaskEngine::Open(disk, executor, {.keep_damaged = true}, {}));
+  ASSIGN_OR_RETURN(engines[1],
+                   storage::LsmEngine::Open(disk, executor, {.keep_damaged = true}, {}));
+  ASSIGN_OR_RETURN(engines[2],
+                   storage::MainDeltaEngine::Open(disk, executor, {.keep_damaged = true}, {}));
   copy->engine_ = std::make_unique<storage::EngineSet>(
       std::move(engines), std::vector<storage::EngineRule>{}, storage::EngineKind::kLsm);
   return copy;

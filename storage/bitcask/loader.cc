@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/status_macros.h"
 #include "storage/bitcask/hint.h"
+#include "storage/damaged_object.h"
 #include "storage/engine_log/careful_read.h"
 
 namespace paxosstore::storage::bitcask {
@@ -32,7 +33,12 @@ class Loader {
       if (number == last_ || !TakeHint(number, segment)) ReadSegment(number, segment);
     }
     for (Object* object : directory_->objects()) {
-      if (!directory_->FinishObject(*object)) loaded_.given_up.emplace_back(object->name());
+      if (directory_->FinishObject(*object)) continue;
+      if (options_.keep_damaged) {
+        MarkAsDamaged(&object->applied, &object->progress);
+      } else {
+        loaded_.given_up.emplace_back(object->name());
+      }
     }
     DECISION_IF(!loaded_.given_up.empty(), kWholeNode,
                 "gives up the objects {}, which are incomplete in Bitcask", loaded_.given_up);

@@ -24,6 +24,8 @@ struct BitcaskOptions {
   // Mixed into the start of each commit group, so that no client can send a value that looks like a
   // group. Draw it at random. Only the first opening of an empty disk uses it.
   uint64_t salt = 0;
+  // See storage/damaged_object.h. An engine with this option must not be started.
+  bool keep_damaged = false;
 };
 
 }  // namespace paxosstore::storage

@@ -5,6 +5,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "storage/damaged_object.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/table_cursor.h"
 
@@ -45,6 +46,11 @@ void GiveUp(Core* core, BatchWriter* writer, const Loss& loss) {
   core->damaged.insert(loss.table.number);
   for (const std::string& object : ObjectsHit(core->objects, loss)) {
     if (core->objects.Find(object) == nullptr) continue;
+    if (core->options.keep_damaged) {
+      ObjectMeta& meta = core->objects.Change(object).meta;
+      MarkAsDamaged(&meta.applied, &meta.progress);
+      continue;
+    }
     DECISION(object, "gives up its elements: table {} is damaged", loss.table.number);
     writer->Drop(object);
     ++core->counted.damaged_objects;

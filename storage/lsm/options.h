@@ -31,6 +31,8 @@ struct LsmOptions {
   uint32_t range_deletes_max = 256;
   uint64_t manifest_bytes = 64 << 10;        // rewritten when it is larger than this
   Duration retry_after = Milliseconds(500);  // wait this long when the disk is full
+  // See storage/damaged_object.h. An engine with this option must not be started.
+  bool keep_damaged = false;
 };
 
 }  // namespace paxosstore::storage

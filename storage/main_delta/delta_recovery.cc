@@ -16,7 +16,8 @@ using RecoveredTables = absl::btree_map<std::string, RecoveredTable>;
 
 class RecordReader final : public engine_log::GroupReader {
  public:
-  explicit RecordReader(RecoveredTables& tables) : tables_(tables) {}
+  RecordReader(RecoveredTables& tables, bool keep_damaged)
+      : tables_(tables), keep_damaged_(keep_damaged) {}
 
   bool Read(std::string_view payload, engine_log::Place place) override {
     records_.clear();
@@ -25,18 +26,19 @@ class RecordReader final : public engine_log::GroupReader {
     });
   }
   void Take() override {
-    for (const auto& [lsn, record] : records_) Replay(record, lsn, tables_);
+    for (const auto& [lsn, record] : records_) Replay(record, lsn, tables_, keep_damaged_);
   }
 
  private:
   RecoveredTables& tables_;
+  const bool keep_damaged_;
   std::vector<std::pair<Lsn, LogRecord>> records_;
 };
 
-void ReadLogFile(SegmentNumber number, Segment& segment, RecoveredLog& found) {
+void ReadLogFile(SegmentNumber number, Segment& segment, bool keep_damaged, RecoveredLog& found) {
   const std::string bytes = engine_log::ReadCarefully(*segment.file, segment.bytes);
   found.read_bytes += bytes.size();
-  RecordReader reader(found.tables);
+  RecordReader reader(found.tables, keep_damaged);
   const engine_log::SegmentScan scan =
       engine_log::ScanSegment(bytes, found.log.segments->mark(), number, reader);
   segment.damaged = scan.damaged;
@@ -67,7 +69,8 @@ absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, const MainDeltaOptions& opti
   found.log.next = inventory.next;
   found.log.segments =
       std::make_unique<engine_log::Segments>(disk, LogOptions(options), std::move(inventory));
-  for (auto& [number, segment] : found.log.segments->table()) ReadLogFile(number, segment, found);
+  for (auto& [number, segment] : found.log.segments->table())
+    ReadLogFile(number, segment, options.keep_damaged, found);
   DECISION_IF(!found.tables.empty(), kWholeNode, "recovers {} objects from the delta log",
               found.tables.size());
   return found;

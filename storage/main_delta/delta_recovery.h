@@ -60,7 +60,7 @@ absl::StatusOr<RecoveredLog> RecoverLog(Disk* disk, const MainDeltaOptions& opti
 
 // Applies one record to the objects found so far.
 void Replay(const LogRecord& record, const Lsn& lsn,
-            absl::btree_map<std::string, RecoveredTable>& tables);
+            absl::btree_map<std::string, RecoveredTable>& tables, bool keep_damaged);
 
 }  // namespace paxosstore::storage::main_delta
 

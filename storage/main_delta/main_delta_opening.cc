@@ -3,6 +3,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/status_macros.h"
+#include "storage/damaged_object.h"
 #include "storage/main_delta/main_delta_engine.h"
 
 namespace paxosstore::storage::main_delta {
@@ -51,6 +52,12 @@ Merger::Events MainDeltaEngine::MergerEvents() {
 }
 
 void MainDeltaEngine::Adopt(const std::string& name, RecoveredTable& recovered) {
+  if (options_.keep_damaged) {
+    const auto is_lost = [this](const RunPlace& place) { return mains_.Find(place) == nullptr; };
+    if (std::erase_if(recovered.runs, is_lost) > 0 || recovered.rootless)
+      MarkAsDamaged(&recovered.applied, &recovered.progress);
+    recovered.rootless = false;
+  }
   ObjectTable built;
   if (recovered.rootless || !Build(recovered, built)) {
     ++counted_.damaged_objects;

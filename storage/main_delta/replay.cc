@@ -16,11 +16,13 @@ bool Hides(const LogRecord& record, EntryId applied) {
   return !batch.ok() || HidesChanges(applied, record.entry, *batch);
 }
 
-void ReplayChange(const LogRecord& record, const Lsn& lsn, RecoveredTable& table) {
+void ReplayChange(const LogRecord& record, const Lsn& lsn, bool keep_damaged,
+                  RecoveredTable& table) {
   if (record.before.none()) {
     table = RecoveredTable();
   } else if (table.head != record.before) {
-    table = RecoveredTable();
+    if (!keep_damaged) table = RecoveredTable();
+    std::erase_if(table.unmerged, [&](const auto& change) { return change.lsn > record.before; });
     table.rootless = true;
     table.root = record.before;
   }
@@ -35,6 +37,8 @@ void ReplayChange(const LogRecord& record, const Lsn& lsn, RecoveredTable& table
 
 bool Contains(const RecoveredTable& table, const Lsn& lsn) {
   if (!table.rootless) return table.head >= lsn;
+  // With keep_damaged, the table also has the changes from before its gap.
+  if (lsn < table.root) return false;
   return table.root == lsn || std::any_of(table.unmerged.begin(), table.unmerged.end(),
                                           [&](const auto& change) { return change.lsn == lsn; });
 }
@@ -68,7 +72,7 @@ void ReplayState(const LogRecord& record, const Lsn& lsn, RecoveredTable& table)
 }  // namespace
 
 void Replay(const LogRecord& record, const Lsn& lsn,
-            absl::btree_map<std::string, RecoveredTable>& tables) {
+            absl::btree_map<std::string, RecoveredTable>& tables, bool keep_damaged) {
   if (record.kind == Kind::kDrop) {
     tables.erase(record.object);
     return;
@@ -76,7 +80,7 @@ void Replay(const LogRecord& record, const Lsn& lsn,
   RecoveredTable& table = tables[record.object];
   if (record.kind == Kind::kSwitch) return ReplaySwitch(record, lsn, table);
   if (record.kind == Kind::kState) return ReplayState(record, lsn, table);
-  ReplayChange(record, lsn, table);
+  ReplayChange(record, lsn, keep_damaged, table);
 }
 
 }  // namespace paxosstore::storage::main_delta

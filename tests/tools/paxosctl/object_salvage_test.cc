@@ -89,6 +89,25 @@ TEST_P(SalvageTest, AnOldCopyIsCombinedWithTheEntriesAfterAGap) {
   EXPECT_EQ(InWords(state_), R"(l = ["old", "new"])");
 }
 
+TEST_P(SalvageTest, AnObjectThatItsEngineWouldDropKeepsItsIntactElements) {
+  const auto newest = [this] { return ElementBatch{.ops = {state_.elements.Batch().ops.back()}}; };
+  uint64_t entry = 0;
+  for (const std::string field : {"a 1", "b Damaged!", "c 3"}) {
+    Do("HSET h " + field);
+    RealShard(folder_).WriteElements(GetParam(), ++entry, newest());
+  }
+  Store({}, 9);
+  for (const auto& file : std::filesystem::directory_iterator(folder_)) {
+    std::ifstream in(file.path(), std::ios::binary);
+    const size_t at = std::string(std::istreambuf_iterator<char>(in), {}).find("Damaged!");
+    if (at == std::string::npos) continue;
+    // The LSM-tree looks only at the sizes of its files when it opens.
+    GetParam() == "l" ? std::filesystem::resize_file(file.path(), at) : FlipByte(file.path(), at);
+  }
+  EXPECT_EQ(Salvage(), "h 2/3, 0 unnamed");
+  EXPECT_EQ(InWords(state_), R"(h = {a: "1", c: "3"})");
+}
+
 INSTANTIATE_TEST_SUITE_P(Engines, SalvageTest, testing::Values("b", "l", "m"));
 
 using SalvageOfTablesTest = SalvageTest;
