@@ -276,7 +276,7 @@ bool Shard::DismissWaiters(const SlotSet& slots) {
 void Shard::Drain(absl::AnyInvocable<void() &&> drained) { impl_->Drain(std::move(drained)); }
 
 void Shard::OnEngineDurable(std::string_view object, EntryId entry) {
-  impl_->elements.OnDurable(object, entry);
+  impl_->elements.OnDurable(ObjectStoredAs(object), entry);
 }
 
 void Shard::OnEngineFailure(absl::Status status) {

@@ -88,6 +88,8 @@ void Shard::Impl::Receive(NodeId from, const PaxosMessage& message) {
   Object* object = objects.Get(message.object);
   if (object == nullptr) return;
   if (members.health.LeftToOthers(object->log(), message)) return SOMETIMES(kGrowthLeftToOthers);
+  if (elements.LacksRoomFor(*object, message))
+    return DECISION(object->name, "does not vote: its elements are behind, and its disk is full");
   const EntryId entry_before = object->log().pending_entry();
   const bool held_before = object->log().HoldsPendingValue();
   const DecisionScope scope(object->name);

@@ -24,7 +24,7 @@ constexpr uint64_t kSegmentBytesMin = 2 << 20;
 // Returns the kind of engine that held the object in the old cluster, or else the default kind.
 storage::EngineKind OldEngineOf(const CopiesOfShard& copies, const std::string& object) {
   const auto applied = [&](const auto& copy) { return copy->engine().Applied(object); };
-  return (*std::ranges::max_element(copies, {}, applied))->engine().KindOf(object);
+  return (*std::ranges::max_element(copies, {}, applied))->KindOf(object);
 }
 
 // The newly created store of one shard.

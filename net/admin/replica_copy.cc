@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
+#include "core/elements/double_buffered_engine.h"
 #include "core/forward/shard_directory.h"
 #include "storage/bitcask/bitcask_engine.h"
 #include "storage/log/slot.h"
@@ -36,9 +37,15 @@ absl::StatusOr<std::unique_ptr<ReplicaCopy>> ReplicaCopy::Open(FileSystem& files
                    storage::LsmEngine::Open(disk, executor, {.keep_damaged = true}, {}));
   ASSIGN_OR_RETURN(engines[2],
                    storage::MainDeltaEngine::Open(disk, executor, {.keep_damaged = true}, {}));
-  copy->engine_ = std::make_unique<storage::EngineSet>(
+  copy->engine_set_ = std::make_unique<storage::EngineSet>(
       std::move(engines), std::vector<storage::EngineRule>{}, storage::EngineKind::kLsm);
+  copy->engine_ = std::make_unique<DoubleBufferedEngine>(copy->engine_set_.get());
   return copy;
+}
+
+storage::EngineKind ReplicaCopy::KindOf(std::string_view object) const {
+  const std::string alternate = AlternateNameOf(object);
+  return engine_set_->KindOf(engine_set_->Applied(alternate) != EntryId() ? alternate : object);
 }
 
 bool ReplicaCopy::incomplete() const {

@@ -23,7 +23,9 @@ class ReplicaCopy {
                                                                          NodeId node = {});
 
   const EntryStore& entries() const { return *entries_; }
-  const storage::EngineSet& engine() const { return *engine_; }
+  const StorageEngine& engine() const { return *engine_; }
+  // Returns the kind of engine that stores the object.
+  storage::EngineKind KindOf(std::string_view object) const;
   const std::string& folder() const { return folder_; }
   NodeId node() const { return node_; }
   // Returns whether the replica lacked some data, or some of its data is unreadable. Another copy
@@ -48,7 +50,8 @@ class ReplicaCopy {
   std::unique_ptr<Disk> disk_;
   NoExecutor executor_;
   std::unique_ptr<EntryStore> entries_;
-  std::unique_ptr<storage::EngineSet> engine_;
+  std::unique_ptr<storage::EngineSet> engine_set_;
+  std::unique_ptr<StorageEngine> engine_;
 };
 
 }  // namespace paxosstore::admin

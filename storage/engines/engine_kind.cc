@@ -1,6 +1,7 @@
 #include "storage/engines/engine_kind.h"
 
 #include "core/base/object_of_key.h"
+#include "core/elements/double_buffered_engine.h"
 
 namespace paxosstore::storage {
 
@@ -25,6 +26,7 @@ std::optional<EngineKind> EngineKindNamed(std::string_view name) {
 
 EngineKind ChooseEngine(const std::vector<EngineRule>& rules, EngineKind otherwise,
                         std::string_view object) {
+  object = ObjectStoredAs(object);
   if (object.starts_with(kPrefixMarker)) object.remove_prefix(kPrefixMarker.size());
   const EngineRule* best = nullptr;
   for (const EngineRule& rule : rules) {

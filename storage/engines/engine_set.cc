@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/status_macros.h"
-
 namespace paxosstore::storage {
 
 bool EngineSet::Holds(const StorageEngine& engine, std::string_view object) const {
@@ -19,18 +17,9 @@ EngineKind EngineSet::KindOf(std::string_view object) const {
   return home;
 }
 
-// Nothing of the object's elements will be left: the moment at which a changed configuration takes
-// effect for it.
-absl::Status EngineSet::MoveHome(std::string_view object) {
-  const EngineKind now = KindOf(object);
-  if (now == ChooseEngine(rules_, otherwise_, object)) return absl::OkStatus();
-  return engines_[Index(now)]->Drop(object);
-}
-
 EntryId EngineSet::Applied(std::string_view object) const { return Of(object).Applied(object); }
 
 absl::Status EngineSet::Apply(std::string_view object, EntryId entry, const ElementBatch& batch) {
-  if (batch.clear) RETURN_IF_ERROR(MoveHome(object));
   empty_ranges_.OnBatch(object, batch);
   return Of(object).Apply(object, entry, batch);
 }
@@ -58,7 +47,6 @@ EntryId EngineSet::ChangesKnownSince(std::string_view object) const {
 
 absl::Status EngineSet::Import(std::string_view object, const ElementBatch& piece,
                                std::string_view progress) {
-  if (piece.clear) RETURN_IF_ERROR(MoveHome(object));
   empty_ranges_.OnBatch(object, piece);
   return Of(object).Import(object, piece, progress);
 }

@@ -1,6 +1,6 @@
 // Offers several engines as one. Each object lives in one of them. The configuration chooses the
 // engine of an object that has no elements yet. After that the object stays in its engine, even if
-// the configuration changes, until all its elements are replaced.
+// the configuration changes, until it is dropped. A move between two engines would not be atomic.
 #ifndef PAXOSSTORE_STORAGE_ENGINES_ENGINE_SET_H_
 #define PAXOSSTORE_STORAGE_ENGINES_ENGINE_SET_H_
 
@@ -57,7 +57,6 @@ class EngineSet final : public StorageEngine {
   static size_t Index(EngineKind kind) { return static_cast<size_t>(kind); }
   StorageEngine& Of(std::string_view object) const { return *engines_[Index(KindOf(object))]; }
   bool Holds(const StorageEngine& engine, std::string_view object) const;
-  absl::Status MoveHome(std::string_view object);
 
   Engines engines_;
   const std::vector<EngineRule> rules_;

@@ -13,11 +13,14 @@ constexpr Duration kPieceMax = Milliseconds(20);
 }  // namespace
 
 ShardCore::ShardCore(ShardContext context, const ShardOptions& settings, ShardEvents* listener)
-    : seam(std::move(context)),
+    : engine(context.engine),
+      seam(std::move(context)),
       options(settings),
       pace{settings.resend_after, settings.backoff},
       events(listener),
-      alive(std::make_shared<bool>(true)) {}
+      alive(std::make_shared<bool>(true)) {
+  seam.engine = &engine;
+}
 
 Duration ShardCore::RestAfterRepair(Duration took, Duration least) {
   // A long repair step has mostly waited for a disk or a node, so at most kPieceMax of `took`

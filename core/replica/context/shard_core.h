@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/elements/double_buffered_engine.h"
 #include "core/peers/repair_pace.h"
 #include "core/replica/context/backlog.h"
 #include "core/replica/context/shard_context.h"
@@ -98,6 +99,8 @@ struct ShardCore {
   // Checks that no task of the shard (Turn) is in progress, and the invariants of `backlog`.
   void CheckInvariants() const;
 
+  // Wraps the engine of the host. `seam.engine` points here.
+  DoubleBufferedEngine engine;
   ShardContext seam;
   const ShardOptions options;
   const ObjectProtocol::Pace pace;

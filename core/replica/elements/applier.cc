@@ -18,6 +18,7 @@ namespace {
 // If the engine is more than this many entries behind, it pays to check for a gap before the
 // entries are read.
 constexpr uint64_t kFarBehind = 16;
+constexpr uint64_t kGatheredInUpgradeMax = 512 << 20;
 
 }  // namespace
 
@@ -63,7 +64,8 @@ Applier::Level Applier::BringUp(Object& object) {
   const EntryId applied = core_->seam.engine->Applied(object.name);
   if (applied == chosen) {
     object.engine.unapplied.clear();
-    return Level::kCurrent;
+    CancelImport(object);
+    return core_->failed ? Level::kFailed : Level::kCurrent;
   }
   ElementBatch batch;
   if (Gather(object, applied, &batch)) return Give(object, chosen, batch);
@@ -78,9 +80,6 @@ Applier::Level Applier::BringUp(Object& object) {
 // Applies the entries that precede a gap in the local log. Possibly no other replica has them, and
 // a replica that has the missing entry can continue from the resulting state.
 void Applier::GiveUpToGap(Object& object, EntryId applied) {
-  // A copy may have dropped the object's old elements in order to import new ones. Applying old log
-  // entries would restore those elements and restart the copy.
-  if (object.IsCopying() && object.engine.copying->has_dropped) return;
   const std::vector<ElementsReply::Entry> entries =
       EntriesAfter(core_, object, applied, std::numeric_limits<uint64_t>::max());
   if (entries.empty()) return;
@@ -90,9 +89,21 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
     if (!AppendEffects(*entry.value, &batch).ok()) return;
   }
   if (Give(object, last, batch) == Level::kFailed) return;
-  if (object.IsCopying())
-    object.engine.copying->copy =
-        ElementCopy(last, {}, core_->options.CappedBytes(ElementCopy::kGatheredMax));
+  if (object.IsCopying()) object.engine.copying->copy = NewCopy(object);
+}
+
+// An older binary would not find an object under its alternate name. So until all nodes are
+// upgraded, a copy over existing elements is gathered in memory up to a much larger size.
+ElementCopy Applier::NewCopy(const Object& object) const {
+  const bool may_import = core_->seam.store->data_format() >= kDataFormatOfAlternateNames;
+  return ElementCopy(
+      core_->engine.Applied(object.name), core_->engine.ImportProgress(object.name),
+      may_import ? core_->options.CappedBytes(ElementCopy::kGatheredMax) : kGatheredInUpgradeMax);
+}
+
+void Applier::CancelImport(const Object& object) {
+  absl::Status cancelled = core_->engine.CancelImport(object.name);
+  if (!cancelled.ok()) core_->Fail(std::move(cancelled));
 }
 
 // Collects in `batch` the effects of the entries after `applied`, starting at the last one that
@@ -138,13 +149,15 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
   return true;
 }
 
-Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& batch) {
+Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& batch,
+                             bool ends_import) {
   CHECK_LE(entry, object.log().chosen());
   object.held.Forget();
   object.engine.unapplied.clear();
   object.engine.has_data = true;
   ++core_->stats.engine_writes;
-  absl::Status applied = core_->seam.engine->Apply(object.name, entry, batch);
+  absl::Status applied = ends_import ? core_->engine.FinishImport(object.name, entry, batch)
+                                     : core_->engine.Apply(object.name, entry, batch);
   if (!applied.ok()) {
     core_->Fail(std::move(applied));
     return Level::kFailed;
@@ -152,8 +165,10 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
   core_->backlog.OnApplied(object.name, batch);
   if (PLANTED_BUG(kReleasedEarly)) core_->seam.store->Release(object.name, entry);
   DECISION(object.name, "applies {} changes up to entry {} to the engine", batch.ops.size(), entry);
-  if (object.IsCopying() && entry == object.log().chosen()) copies_->End(object);
-  return Level::kCurrent;
+  if (entry < object.log().chosen()) return Level::kCurrent;
+  if (object.IsCopying()) copies_->End(object);
+  CancelImport(object);
+  return core_->failed ? Level::kFailed : Level::kCurrent;
 }
 
 void Applier::Drop(Object& object) {

@@ -34,8 +34,13 @@ class Applier {
   // some are missing, queues the object to be copied from other replicas and returns kBehind.
   Level BringUp(Object& object);
   // Writes `batch`, which brings the object up to log entry `entry`, to the storage engine. Returns
-  // kFailed on an error, and otherwise kCurrent.
-  Level Give(Object& object, EntryId entry, const ElementBatch& batch);
+  // kFailed on an error, and otherwise kCurrent. If `ends_import` is set, the batch completes the
+  // import in progress, whose result replaces the object's elements.
+  Level Give(Object& object, EntryId entry, const ElementBatch& batch, bool ends_import = false);
+  // Drops an unfinished import that lies beside the object's elements. An error fails the shard.
+  void CancelImport(const Object& object);
+  // Returns a copy that continues from what the storage engine has of the object.
+  ElementCopy NewCopy(const Object& object) const;
   // Deletes all of the object's data from the storage engine. An error fails the shard.
   void Drop(Object& object);
   // Returns how many times an object's data was dropped from the storage engine.

@@ -17,6 +17,7 @@ namespace {
 
 // One step reads at most this many pieces' worth of entries from the local log.
 constexpr uint64_t kOwnPiecesAtOnce = 32;
+constexpr ExponentialBackoff kImportBackoff{.first = Seconds(1), .most = Seconds(3600)};
 
 // Returns the number of bytes in `reply`, or 0 if it was built from the local log.
 uint64_t BytesOf(const ElementsReply& reply) {
@@ -68,11 +69,8 @@ void Copier::Start(Object& object, bool wanted) {
   }
   SOMETIMES(kCopyStarted);
   ++core_->stats.copies;
-  const StorageEngine& engine = *core_->seam.engine;
   copies_->Begin(object,
-                 {ElementCopy(engine.Applied(object.name), engine.ImportProgress(object.name),
-                              core_->options.CappedBytes(ElementCopy::kGatheredMax)),
-                  0, object.log().group().self, core_->Now(), wanted});
+                 {applier_->NewCopy(object), 0, object.log().group().self, core_->Now(), wanted});
   AskDonor(object);
 }
 
@@ -103,17 +101,34 @@ void Copier::AskDonor(Object& object, bool again) {
   if (copying.timeout == Duration()) copying.timeout = members_->health.AnswerTime(group) * 4;
   const Duration wait = copying.wanted ? std::min(copying.timeout, most) : most;
   copying.ask_at = core_->Now() + wait;
-  ElementsQuery query = copying.copy.Query();
+  Send(object, copying.copy.Query());
+  Arm(wait);
+}
+
+void Copier::Send(const Object& object, ElementsQuery query) {
+  const Copying& copying = *object.engine.copying;
+  const NodeId donor = object.log().group().nodes[copying.donor];
   query.object = object.name;
   query.round = copying.round;
   query.chosen = object.log().chosen();
   DECISION(object.name,
            "asks node {} for the elements from entry {} to {}, waits {}, and takes replies to "
            "queries {} to {}",
-           group.nodes[copying.donor], query.since, query.chosen, wait, copying.first_round,
+           donor, query.since, query.chosen, copying.ask_at - core_->Now(), copying.first_round,
            copying.round);
-  members_->Send(group.nodes[copying.donor], std::make_shared<const Message>(std::move(query)));
-  Arm(wait);
+  members_->Send(donor, std::make_shared<const Message>(std::move(query)));
+}
+
+// Asks another donor after a short delay, because possibly no replica can help right now. Meanwhile
+// the donor that could not help is asked for log entries, unless that was the useless reply.
+void Copier::OnUselessReply(Object& object) {
+  Copying& copying = *object.engine.copying;
+  copying.ask_at = core_->Now() + core_->options.resend_after / 4;
+  Arm(core_->options.resend_after / 4);
+  if (std::exchange(copying.fallback_round, copying.round) == copying.round) return;
+  std::optional<ElementsQuery> fallback = copying.copy.FallbackQuery();
+  if (fallback.has_value() && !PLANTED_BUG(kCopyWaitsForLostDonor))
+    Send(object, *std::move(fallback));
 }
 
 void Copier::Regroup() {
@@ -226,14 +241,13 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
 void Copier::Take(Object& object, const ElementsReply& reply) {
   CHECK(object.IsCopying());
   Copying& copying = *object.engine.copying;
-  StorageEngine& engine = *core_->seam.engine;
+  const StorageEngine& engine = core_->engine;
   const EntryId applied = engine.Applied(object.name);
   const std::string progress = engine.ImportProgress(object.name);
   if (!copying.copy.RestsOn(applied, progress) && !PLANTED_BUG(kCopyRestsOnNothing)) {
     SOMETIMES(kCopyLostItsBase);
     DECISION(object.name, "restarts its copy: the engine has moved to entry {}", applied);
-    copying.copy =
-        ElementCopy(applied, progress, core_->options.CappedBytes(ElementCopy::kGatheredMax));
+    copying.copy = applier_->NewCopy(object);
     return AskDonor(object);
   }
   // A reply with a version that this replica does not yet know to be chosen cannot be used.
@@ -251,50 +265,78 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
   object.held.Forget();
   switch (step.kind) {
     case ElementCopy::Step::Kind::kNothing:
-      // Ask another donor after a short delay, because possibly no replica can help right now.
-      copying.ask_at = core_->Now() + core_->options.resend_after / 4;
-      return Arm(core_->options.resend_after / 4);
+      return OnUselessReply(object);
     case ElementCopy::Step::Kind::kMore:
-      break;
-    case ElementCopy::Step::Kind::kImport: {
-      SOMETIMES(kCopyImported);
-      object.engine.has_data = true;
-      absl::Status imported = engine.Import(object.name, step.batch, step.progress);
-      if (!imported.ok()) return core_->Fail(std::move(imported));
-      core_->backlog.OnApplied(object.name, step.batch);
-      break;
-    }
-    case ElementCopy::Step::Kind::kDrop:
-      copying.has_dropped = true;
-      applier_->Drop(object);
-      if (core_->failed) return;
-      break;
+      return AskOn(object, bytes);
+    case ElementCopy::Step::Kind::kImport:
+      return Import(object, step, bytes);
     case ElementCopy::Step::Kind::kApply:
+    case ElementCopy::Step::Kind::kFinishImport:
       return Finish(object, reply, step);
   }
+}
+
+// A second copy must not use up the space that a full disk reserves for deletions. If it does not
+// fit, it is dropped and retried after a growing delay. It also has to wait for the data format,
+// and until the copy that the previous import replaced is gone.
+void Copier::Import(Object& object, const ElementCopy::Step& step, uint64_t bytes) {
+  Copying& copying = *object.engine.copying;
+  EntryStore& store = *core_->seam.store;
+  const EntryId applied = core_->engine.Applied(object.name);
+  const bool is_second = applied != EntryId();
+  if (is_second && (!store.HasRoom() || core_->Now() < copying.import_at ||
+                    store.data_format() < kDataFormatOfAlternateNames ||
+                    core_->engine.HasOutdatedCopy(object.name))) {
+    DECISION(object.name, "postpones the import of a second copy");
+    if (!core_->engine.ImportProgress(object.name).empty()) {
+      copying.import_delay = kImportBackoff.After(copying.import_delay);
+      copying.import_at = core_->Now() + copying.import_delay;
+      applier_->CancelImport(object);
+    }
+    copying.copy = ElementCopy(applied, {}, /*gathered_max=*/0);
+    return Pause(object, core_->options.resend_after * 4);
+  }
+  if (is_second && PLANTED_BUG(kCopyDropsOldElements)) applier_->Drop(object);
+  SOMETIMES(kCopyImported);
+  SOMETIMES_IF(is_second, kCopyImportedBeside);
+  object.engine.has_data = true;
+  absl::Status imported = core_->engine.Import(object.name, step.batch, step.progress);
+  if (!imported.ok()) return core_->Fail(std::move(imported));
+  core_->backlog.OnApplied(object.name, step.batch);
   AskOn(object, bytes);
 }
 
 void Copier::Finish(Object& object, const ElementsReply& reply, const ElementCopy::Step& step) {
+  const bool ends_import = step.kind == ElementCopy::Step::Kind::kFinishImport;
   if (!reply.entries.empty()) {
     ++core_->stats.copied_by_entries;
   } else {
     // A full copy (image) of several pieces ends with the changes made since its first piece, so
     // the last reply alone does not show which kind of copy this was.
-    const bool had_none = core_->seam.engine->Applied(object.name) == EntryId();
-    ++(had_none || step.batch.clear ? core_->stats.copied_by_image
-                                    : core_->stats.copied_by_changes);
+    ++(ends_import || step.batch.clear ? core_->stats.copied_by_image
+                                       : core_->stats.copied_by_changes);
   }
   SOMETIMES(kCopyEnded);
+  const bool restores =
+      object.engine.copying->restores || core_->engine.Applied(object.name) == EntryId();
   DECISION(object.name, "ends its copy at entry {}", step.entry);
   if (step.entry > core_->seam.engine->Applied(object.name)) {
-    if (applier_->Give(object, step.entry, step.batch) == Applier::Level::kFailed) return;
+    if (applier_->Give(object, step.entry, step.batch, ends_import) == Applier::Level::kFailed)
+      return;
     MakeDurable(object);
+    if (restores) unflushed_restores_ = unflushed_;
   }
   const bool wanted = object.AwaitsCopy();
   if (object.IsCopying()) copies_->End(object);
   // Entries that were chosen in the meantime are applied from the local log, or copied as well.
   Prepare(object, wanted);
+  if (object.IsCopying()) object.engine.copying->restores = restores;
+}
+
+bool Copier::IsRestoring() const {
+  return unflushed_restores_ > 0 || std::ranges::any_of(copies_->list(), [](const Object& object) {
+           return object.engine.copying->restores;
+         });
 }
 
 // Continues the copy: at once if a request waits for it, and otherwise after the delay that the
@@ -304,25 +346,34 @@ void Copier::AskOn(Object& object, uint64_t bytes) {
   if (copying.wanted && !copying.copy.between_passes()) return AskDonor(object);
   const Duration least = Nanoseconds(static_cast<int64_t>(
       bytes * 1'000'000'000 / std::max<uint64_t>(core_->options.copy_bytes_per_second, 1)));
-  const Duration pause = copying.wanted ? Duration() : core_->RestAfterRepair({}, least);
+  Pause(object, copying.wanted ? Duration() : core_->RestAfterRepair({}, least));
+}
+
+void Copier::Pause(Object& object, Duration pause) {
+  Copying& copying = *object.engine.copying;
   copying.round = 0;  // Marks a deliberate pause.
   copying.ask_at = core_->Now() + pause;
   Arm(pause);
 }
 
-// Schedules a flush of the engine. The local log cannot reproduce copied elements, so a power cut
-// may undo the copy. Until the copy is durable, this replica does not donate it: the receiver might
-// drop its own elements in exchange.
+// The local log cannot reproduce copied elements, so a power cut may undo the copy. Until the copy
+// is durable, this replica does not donate it: a receiver of version 1.0 might drop its own
+// elements in exchange.
 void Copier::MakeDurable(Object& object) {
   ++object.engine.unflushed_copies;
+  ++unflushed_;
   copied_.push_back(&object);
   if (copied_.size() > 1) return;
   core_->seam.executor->After(core_->options.resend_after, core_->Guarded([this] {
-    std::vector<Object*> copied = std::exchange(copied_, {});
-    core_->seam.engine->Flush([core = core_, alive = core_->alive, copied](absl::Status s) {
-      if (!*alive || core->failed || !s.ok()) return;
-      for (Object* one : copied) --one->engine.unflushed_copies;
-    });
+    core_->engine.Flush(core_->IfDurable([this, copied = std::exchange(copied_, {})] {
+      unflushed_ -= copied.size();
+      unflushed_restores_ -= std::min<uint64_t>(unflushed_restores_, copied.size());
+      for (Object* one : copied) {
+        if (--one->engine.unflushed_copies > 0) continue;
+        absl::Status dropped = core_->engine.DropOutdatedCopy(one->name);
+        if (!dropped.ok()) return core_->Fail(std::move(dropped));
+      }
+    }));
   }));
 }
 

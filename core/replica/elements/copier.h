@@ -35,6 +35,12 @@ class Copier {
   // Ends the copies of objects that have moved away, and resends the queries of the others. Call
   // this after a change of members, and after Objects::Regroup.
   void Regroup();
+  // Schedules a flush of the object's copied elements, and then drops the copy that they replace.
+  void MakeDurable(Object& object);
+  // Returns the number of finished copies that are not durable yet.
+  uint64_t unflushed() const { return unflushed_; }
+  // Returns whether elements that had been lost were copied, but are outdated or not durable yet.
+  bool IsRestoring() const;
 
   // Checks that each running copy has a timer and reads from a replica of its object, and that each
   // finished copy that waits for a flush of the storage engine is counted in its object.
@@ -45,15 +51,18 @@ class Copier {
   // Asks a responsive replica for the next part of the object's data. `again` is true if the query
   // is a retry because no useful reply has arrived.
   void AskDonor(Object& object, bool again = false);
+  void Send(const Object& object, ElementsQuery query);
+  void OnUselessReply(Object& object);
   void Arm(Duration delay);
   void OnTimer();
   // Continues the copy with entries from the local log. Returns false if the log has none that
   // advance the copy.
   bool TakeOwnEntries(Object& object);
   void Take(Object& object, const ElementsReply& reply);
+  void Import(Object& object, const ElementCopy::Step& step, uint64_t bytes);
   void Finish(Object& object, const ElementsReply& reply, const ElementCopy::Step& step);
   void AskOn(Object& object, uint64_t bytes);
-  void MakeDurable(Object& object);
+  void Pause(Object& object, Duration pause);
 
   ShardCore* core_;
   Members* members_;
@@ -62,6 +71,9 @@ class Copier {
   OpenCopies* copies_;
   // The objects whose data was copied from other replicas and waits for a flush of the engine.
   std::vector<Object*> copied_;
+  uint64_t unflushed_ = 0;
+  // The number of the oldest unflushed copies, up to the last one that has restored lost elements.
+  uint64_t unflushed_restores_ = 0;
   TimerId timer_;
   Instant timer_at_;
 };

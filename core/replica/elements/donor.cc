@@ -39,8 +39,16 @@ void Donor::Answer(NodeId from, const ElementsQuery& query) {
   reply.since = query.since;
   reply.after = query.after;
   if (object->log().chosen() > query.chosen) reply.newer = object->log().MakeNotice(true).chosen;
-  // Bring the local elements up to date first, so that the reply is as new as possible.
-  applier_->BringUp(*object);
+  // The asker's copy may depend on this replica's elements, which have to catch up first.
+  if (object->log().chosen() < query.chosen) {
+    PaxosMessage status = object->log().MakeStatus();
+    status.object = object->name;
+    members_->Send(from, std::make_shared<const Message>(std::move(status)));
+  }
+  // Bring the local elements up to date first, so that the reply is as new as possible. If
+  // they are behind too, their copy starts at once: the asker's copy may depend on it, while the
+  // copies that run here depend on those that are queued at the asker.
+  copier_->Prepare(*object, /*wanted=*/false);
   if (core_->failed) return;
   if (HasElements(object->log().chosen_value())) Give(*object, query, &reply);
   DECISION(query.object, "gives node {} {} entries and {} elements of entry {}, since entry {}",

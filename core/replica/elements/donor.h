@@ -9,8 +9,8 @@ namespace paxosstore {
 
 class Donor {
  public:
-  Donor(ShardCore* core, Members* members, Objects* objects, Applier* applier, Copier* copier)
-      : core_(core), members_(members), objects_(objects), applier_(applier), copier_(copier) {}
+  Donor(ShardCore* core, Members* members, Objects* objects, Copier* copier)
+      : core_(core), members_(members), objects_(objects), copier_(copier) {}
 
   // Answers a lagging replica's query for an object's data. Drops the query if such answers take
   // more than half of the shard's time, or if the send queue to `from` is long.
@@ -35,7 +35,6 @@ class Donor {
   ShardCore* core_;
   Members* members_;
   Objects* objects_;
-  Applier* applier_;
   Copier* copier_;
   // Limits the answering of lagging replicas to half of the shard's time. Each answer advances this
   // time by twice its duration, and queries are dropped while it is more than 50 ms in the future.

@@ -34,6 +34,22 @@ void ObjectElements::OnChosen(Object& object) {
   core_->seam.executor->After(core_->options.apply_after, core_->Guarded([this] { OnTimer(); }));
 }
 
+void ObjectElements::OnLoaded(Object& object) {
+  applier.OnLoaded(object);
+  // An outdated copy that the previous process has left is dropped only after a flush, because the
+  // newer copy may still be only in the page cache.
+  if (!core_->failed && core_->engine.HasOutdatedCopy(object.name)) copier.MakeDurable(object);
+}
+
+bool ObjectElements::LacksRoomFor(const Object& object, const PaxosMessage& message) const {
+  if (!copies.Contains(object) || core_->seam.store->HasRoom()) return false;
+  const auto is_change = [](const ValuePtr& value) {
+    return value != nullptr && value->elements == Value::Elements::kChanged;
+  };
+  return is_change(message.state.value) ||
+         (message.accept_request.has_value() && is_change(message.accept_request->value));
+}
+
 void ObjectElements::OnMovedAway(Object& object) {
   object.engine.unapplied.clear();
   Unlink<ApplyTag>(object);
@@ -81,7 +97,8 @@ bool ObjectElements::FollowsGap(const Object& object) const {
 uint64_t ObjectElements::CountLacking() const {
   if (PLANTED_BUG(kLackingElementsUncounted)) return 0;
   const auto follows_gap = [this](const Object& object) { return FollowsGap(object); };
-  return copies.lacking() + static_cast<uint64_t>(std::ranges::count_if(unapplied_, follows_gap));
+  return copies.lacking() + copier.unflushed() +
+         static_cast<uint64_t>(std::ranges::count_if(unapplied_, follows_gap));
 }
 
 void ObjectElements::FindMissing(std::string after) {
@@ -102,7 +119,7 @@ void ObjectElements::FindMissing(std::string after) {
 }
 
 bool ObjectElements::IsRestoring() const {
-  return finds_missing_ || copies.LacksWholeObject() ||
+  return finds_missing_ || copies.LacksWholeObject() || copier.IsRestoring() ||
          std::ranges::any_of(unapplied_, [this](const Object& object) {
            return !object.engine.has_data && FollowsGap(object);
          });

@@ -21,7 +21,7 @@ class ObjectElements final : public ObjectListener {
       : copies(core, [this] { CopyNextSoon(); }),
         applier(core, objects, &copies),
         copier(core, members, objects, &applier, &copies),
-        donor(core, members, objects, &applier, &copier),
+        donor(core, members, objects, &copier),
         comparer(core, members, objects, &applier, &copier),
         core_(core),
         members_(members),
@@ -30,7 +30,7 @@ class ObjectElements final : public ObjectListener {
   // Schedules the newly chosen entry to be applied to the storage engine soon, in one batch with
   // the entries that follow.
   void OnChosen(Object& object) override;
-  void OnLoaded(Object& object) override { applier.OnLoaded(object); }
+  void OnLoaded(Object& object) override;
   void OnMovedAway(Object& object) override;
   // Applies the chosen entries of all objects to the storage engine now.
   void ApplyAll();
@@ -38,7 +38,7 @@ class ObjectElements final : public ObjectListener {
   // only a few older entries, for replicas that are slightly behind.
   void OnDurable(std::string_view object, EntryId entry);
   // Returns the number of objects whose data in the storage engine is known to be behind, and has
-  // to be copied from other replicas.
+  // to be copied from other replicas. A copy counts until it is durable.
   uint64_t CountLacking() const;
   // Queues a copy of each object after `after` whose elements are missing altogether. Call it at
   // the start, because a restart may have interrupted the refill of a disk.
@@ -46,6 +46,9 @@ class ObjectElements final : public ObjectListener {
   // Returns whether the elements of some object may be missing altogether. Elements that are merely
   // out of date do not count.
   bool IsRestoring() const;
+  // Returns whether this replica must not vote on `message` for lack of disk space. While the
+  // object's elements are behind, the log has to keep every entry that changes them.
+  bool LacksRoomFor(const Object& object, const PaxosMessage& message) const;
 
   // Checks that a timer runs while log entries wait to be applied to the storage engine, or while a
   // queued copy from other replicas could start. Also checks the invariants of the components.

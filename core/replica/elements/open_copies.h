@@ -47,6 +47,10 @@ class OpenCopies {
     if (IsEmpty(name)) waiting_empty_.insert(name);
     if (HasNext()) may_go_on_();
   }
+  // Returns whether the object is being copied from other replicas, or is queued for it.
+  bool Contains(const Object& object) const {
+    return object.IsCopying() || waiting_.contains(object.name);
+  }
   bool HasNext() const { return HasRoom() && !waiting_.empty(); }
   std::string TakeNext() {
     CHECK(!waiting_.empty());

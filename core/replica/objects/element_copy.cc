@@ -14,7 +14,7 @@ namespace paxosstore {
 
 ElementCopy::ElementCopy(EntryId applied, std::string_view progress, uint64_t gathered_max)
     : gathered_max_(gathered_max), applied_(applied), progress_(progress), since_(applied) {
-  importing_ = applied == EntryId();
+  importing_ = applied == EntryId() || !progress.empty();
   if (progress.empty()) return;
   Decoder in(progress);
   since_ = EntryId(in.Varint());
@@ -24,9 +24,7 @@ ElementCopy::ElementCopy(EntryId applied, std::string_view progress, uint64_t ga
   if (in.Finished()) {
     SOMETIMES(kCopyResumed);
   } else {
-    Restart();
-    // The engine keeps the malformed progress until the first piece arrives.
-    progress_ = progress;
+    RestartAsImport();
   }
 }
 
@@ -39,7 +37,18 @@ std::string ElementCopy::Progress() const {
   return out;
 }
 
-void ElementCopy::Restart() { *this = ElementCopy(EntryId(), {}, gathered_max_); }
+// The engine keeps an earlier import until the first piece arrives and clears it.
+void ElementCopy::RestartAsImport() {
+  importing_ = true;
+  since_ = base_ = top_ = EntryId();
+  after_.clear();
+  gathered_ = {};
+  gathered_bytes_ = 0;
+}
+
+ElementCopy::Step::Kind ElementCopy::LastStep() const {
+  return progress_.empty() ? Step::Kind::kApply : Step::Kind::kFinishImport;
+}
 
 ElementsQuery ElementCopy::Query() const {
   ElementsQuery query;
@@ -49,14 +58,21 @@ ElementsQuery ElementCopy::Query() const {
   return query;
 }
 
+std::optional<ElementsQuery> ElementCopy::FallbackQuery() const {
+  if (applied_ == EntryId() || (since_ == applied_ && top_ == EntryId())) return std::nullopt;
+  ElementsQuery query;
+  query.since = applied_;
+  return query;
+}
+
 ElementCopy::Step ElementCopy::Receive(const ElementsReply& reply) {
   if (!reply.entries.empty()) return ReceiveEntries(reply);
   // Only the requested piece is accepted. Other replies may be late or duplicated.
-  if (reply.version == EntryId() || reply.version < top_) return {};
+  if (reply.version == EntryId() || reply.version < top_ || reply.since != since_) return {};
   // A piece is useless unless it is newer than the engine's state.
   if (reply.version <= applied_) return {};
   if (reply.image && since_ != EntryId()) return BeginImage();
-  if (reply.since != since_ || reply.after != after_) return {};
+  if (reply.after != after_) return {};
   return ReceivePiece(reply);
 }
 
@@ -66,32 +82,29 @@ ElementCopy::Step ElementCopy::BeginImage() {
   SOMETIMES(kCopyFellBackToImage);
   DECISION(CurrentObject(),
            "copies all elements: the donor does not know the changes since entry {}", since_);
+  const bool was_importing = importing_;
+  RestartAsImport();
+  // A small image is gathered in memory, and replaces the old elements in one batch.
+  importing_ = was_importing;
+  gathered_.clear = !importing_;
   Step step;
-  step.kind = importing_ ? Step::Kind::kDrop : Step::Kind::kMore;
-  if (importing_) {
-    Restart();
-    return step;
-  }
-  // The engine keeps its old state until the image is complete. If the donor is lost in the
-  // meantime, there may be no other copy.
-  since_ = base_ = top_ = EntryId();
-  after_.clear();
-  gathered_ = {.clear = true, .ops = {}};
-  gathered_bytes_ = 0;
+  step.kind = Step::Kind::kMore;
   return step;
 }
 
 ElementCopy::Step ElementCopy::ReceiveEntries(const ElementsReply& reply) {
-  if (reply.since != since_ || base_ != EntryId()) return {};
+  // Entries that follow the engine's complete state advance it, whatever pieces have arrived.
+  const bool follow_engine = applied_ != EntryId() && reply.since == applied_;
+  if (!follow_engine && (reply.since != since_ || base_ != EntryId())) return {};
   Step step;
-  step.kind = Step::Kind::kApply;
-  step.batch = gathered_;  // The entries build on what earlier passes have gathered.
+  step.kind = follow_engine ? Step::Kind::kApply : LastStep();
+  if (!follow_engine) step.batch = gathered_;
   for (const ElementsReply::Entry& entry : reply.entries) {
     if (!AppendEffects(*entry.value, &step.batch).ok()) return {};
     step.entry = entry.entry;
   }
   if (step.entry <= applied_) return {};
-  if (step.entry >= top_) return step;
+  if (follow_engine || step.entry >= top_) return step;
   // These entries are too large to gather. A donor's changes may be smaller, because they list each
   // element only once.
   if (!importing_ && BytesOf(step.batch) > gathered_max_) return {};
@@ -137,7 +150,7 @@ ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry
   Step step;
   step.entry = entry;
   if (importing_) {
-    step.kind = last ? Step::Kind::kApply : Step::Kind::kImport;
+    step.kind = last ? LastStep() : Step::Kind::kImport;
     step.batch = std::move(batch);
     step.progress = Progress();
     if (!last) progress_ = step.progress;
@@ -149,8 +162,8 @@ ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry
     DECISION(CurrentObject(),
              "restarts its copy as an import: {} bytes are too many to keep in memory",
              gathered_bytes_);
-    Restart();
-    step.kind = Step::Kind::kDrop;
+    RestartAsImport();
+    step.kind = Step::Kind::kMore;
     return step;
   }
   step.kind = last ? Step::Kind::kApply : Step::Kind::kMore;

@@ -10,10 +10,14 @@
 // copy. Usually the replica has learned the entries after `base` itself. Those entries then take
 // the place of the next pass, however many there are. As a result, donors store nothing for a copy,
 // each piece may come from another donor, and a copy continues after a crash of either side.
+//
+// The elements that the replica already has are never given up for a copy. Pieces are gathered in
+// memory, or imported beside them (core/elements/double_buffered_engine.h).
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_ELEMENT_COPY_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_ELEMENT_COPY_H_
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -29,8 +33,8 @@ class ElementCopy {
 
   // Starts or resumes copying one object's data from other replicas. `applied` is the object's last
   // log entry in the storage engine, and `progress` is the engine's resume point of an unfinished
-  // import, or empty. The copy buffers at most `gathered_max` bytes; with more it drops the old
-  // data and writes each reply to the engine directly.
+  // import, or empty. The copy buffers at most `gathered_max` bytes; with more it starts over as an
+  // import, which writes each reply to the engine.
   ElementCopy(EntryId applied, std::string_view progress, uint64_t gathered_max = kGatheredMax);
   // Returns whether the storage engine's last applied entry and import resume point for the object
   // are still those that this copy expects. The engine may have dropped a damaged object in the
@@ -46,6 +50,10 @@ class ElementCopy {
   // Returns the next query to a replica that has the data. The caller fills in the object's name,
   // the query number (`round`) and this replica's newest chosen entry.
   ElementsQuery Query() const;
+  // Returns a query for the log entries that follow the engine's complete state, or nullopt if
+  // Query asks for those already. Send it to a replica that could not answer Query: the only
+  // replica that could may have lost its disk, and the others then have to pool their entries.
+  std::optional<ElementsQuery> FallbackQuery() const;
 
   struct Step {
     enum class Kind : uint8_t {
@@ -58,9 +66,8 @@ class ElementCopy {
       kImport,
       // Pass `batch` to the engine's Apply: it brings the object's data up to log entry `entry`.
       kApply,
-      // Drop the object from the engine, and send the next query. The copy starts over, because the
-      // changes exceed the memory limit or the sender no longer knows them.
-      kDrop,
+      // Like kApply, but `batch` is the last part of the import.
+      kFinishImport,
     };
     Kind kind = Kind::kNothing;
     ElementBatch batch;
@@ -81,12 +88,11 @@ class ElementCopy {
   Step Keep(ElementBatch batch, bool last, EntryId entry);
   Step BeginImage();
   std::string Progress() const;
-  void Restart();
+  void RestartAsImport();
+  Step::Kind LastStep() const;
 
   uint64_t gathered_max_;
-  // True if each reply is written to the storage engine directly, because the engine holds nothing
-  // of the object or only a partial import. False if replies are buffered in memory, because the
-  // engine's old state must stay intact until the new one is complete.
+  // True if each reply is written to the storage engine, and false if replies are buffered.
   bool importing_ = false;
   // The object's last log entry that the storage engine has applied.
   EntryId applied_;

@@ -41,9 +41,13 @@ struct Copying {
   // The id under which the current query for data was first sent. Retries use higher ids, and a
   // reply to any of them is accepted.
   uint64_t first_round = 0;
-  // True if the copy has dropped the object's old data from the storage engine, in order to import
-  // a full copy.
-  bool has_dropped = false;
+  // The id of the last query after whose reply ElementCopy::FallbackQuery was sent.
+  uint64_t fallback_round = 0;
+  // True if this replica had lost the elements, and has so far copied only an outdated version.
+  bool restores = false;
+  // If an import has filled the disk, the delay before the next one, and the end of that delay.
+  Duration import_delay = {};
+  Instant import_at = Instant{INT64_MIN};
 };
 
 // The replicas that wait to write a contended object. A replica that keeps losing entries sends a

@@ -1,3 +1,4 @@
 paxosstore_library(sim_monitors PLANTED
-  SOURCES fencing.cc forwarding.cc large_values.cc monitors.cc prompt_answers.cc repair_pace.cc storage_use.cc turns.cc
+  SOURCES fencing.cc forwarding.cc large_values.cc monitors.cc prompt_answers.cc rebuildable_elements.cc
+    repair_pace.cc storage_use.cc turns.cc
   LINK sim_world)

@@ -7,9 +7,9 @@ namespace paxosstore::sim {
 std::vector<std::unique_ptr<Monitor>> AttachMonitors(World* world) {
   std::vector<std::unique_ptr<Monitor>> monitors;
   if (world->options().guests != nullptr) return monitors;
-  for (const auto make :
-       {MakeFencingMonitor, MakeForwardingMonitor, MakeLargeValuesMonitor, MakePromptAnswersMonitor,
-        MakeRepairPaceMonitor, MakeStorageUseMonitor, MakeTurnsMonitor}) {
+  for (const auto make : {MakeFencingMonitor, MakeForwardingMonitor, MakeLargeValuesMonitor,
+                          MakePromptAnswersMonitor, MakeRebuildableElementsMonitor,
+                          MakeRepairPaceMonitor, MakeStorageUseMonitor, MakeTurnsMonitor}) {
     world->AddMonitor(monitors.emplace_back(make(world)).get());
   }
   return monitors;

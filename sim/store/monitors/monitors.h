@@ -1,6 +1,6 @@
-// These oracles check how nodes use their messages. A violation usually gives no wrong answer. It
-// makes the store slower or less available, but by too little to exceed the time bounds of the
-// oracle "no gap". Each source file of this directory states its rules at its top.
+// Most of these oracles check how nodes use their messages. A violation usually gives no wrong
+// answer. It makes the store slower or less available, but by too little to exceed the time bounds
+// of the oracle "no gap". Each source file of this directory states its rules at its top.
 #ifndef PAXOSSTORE_SIM_STORE_MONITORS_MONITORS_H_
 #define PAXOSSTORE_SIM_STORE_MONITORS_MONITORS_H_
 
@@ -15,6 +15,7 @@ namespace paxosstore::sim {
 inline constexpr char kForwardingName[] = "forwarding rules";
 inline constexpr char kFencingName[] = "old generations are fenced";
 inline constexpr char kPromptAnswersName[] = "answers are prompt";
+inline constexpr char kRebuildableName[] = "elements can be rebuilt";
 inline constexpr char kRepairPaceName[] = "repair keeps its pace";
 inline constexpr char kTurnsName[] = "writers take turns";
 
@@ -24,6 +25,7 @@ std::unique_ptr<Monitor> MakeFencingMonitor(World* world);
 std::unique_ptr<Monitor> MakeForwardingMonitor(World* world);
 std::unique_ptr<Monitor> MakeLargeValuesMonitor(World* world);
 std::unique_ptr<Monitor> MakePromptAnswersMonitor(World* world);
+std::unique_ptr<Monitor> MakeRebuildableElementsMonitor(World* world);
 std::unique_ptr<Monitor> MakeRepairPaceMonitor(World* world);
 std::unique_ptr<Monitor> MakeStorageUseMonitor(World* world);
 std::unique_ptr<Monitor> MakeTurnsMonitor(World* world);

@@ -181,6 +181,10 @@ constexpr std::array kPromises = {
         "An engine is never ahead of the durable log, and neither of them discards data that the "
         "other still needs."},
     PromiseRow{
+        "elements can be rebuilt",
+        "Any quorum of undamaged disks has the elements and log entries that are needed to rebuild "
+        "an object."},
+    PromiseRow{
         "damage is noticed",
         "A store with a damaged file refuses to start, knows of its loss, or reports errors. It "
         "never returns wrong or outdated data as if nothing had happened."},

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
+#include "core/elements/double_buffered_engine.h"
 #include "core/paxoslog/default_object.h"
 #include "sim/store/shadow/store_shadow.h"
 
@@ -34,7 +35,8 @@ void NativeReplica::Start(const ReplicaOptions& options) {
   hooks.on_engine_durable = [this](std::string_view object, EntryId entry) {
     if (seam_.shadow != nullptr) seam_.shadow->OnEngineDurable(object, entry);
     // The engine may still report an earlier state of an object that has just been dropped.
-    if (host_.stores().engine->Applied(object) != EntryId()) events_->OnEngineTold(object, entry);
+    if (host_.stores().engine->Applied(object) != EntryId())
+      events_->OnEngineTold(ObjectStoredAs(object), entry);
   };
   host_.Init(Route{seam_.self, seam_.shard, seam_.placement, seam_.zones},
              {seam_.clock, seam_.executor, seam_.network, seam_.random, seam_.disk},
@@ -81,7 +83,8 @@ absl::StatusOr<LogState> NativeReplica::Load(const std::string& object) const {
 }
 
 EntryId NativeReplica::Applied(const std::string& object) const {
-  return host_.stores().engine->Applied(object);
+  const StorageEngine& stored = *host_.stores().engine;
+  return std::max(stored.Applied(object), stored.Applied(AlternateNameOf(object)));
 }
 
 bool NativeReplica::MayBeMadeAnew(const std::string& object, EntryId after) const {

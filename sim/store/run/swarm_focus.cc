@@ -29,6 +29,7 @@ constexpr Focus kFocuses[] = {
     {8, DrawWideBundlesRun, /*keeps_faults=*/true},
     {1, DrawThrottledRepairRun},
     {2, DrawReplacedMachineRun},
+    {3, DrawSlowCopiesRun},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.

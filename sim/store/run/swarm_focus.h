@@ -40,6 +40,7 @@ void DrawLargeValuesRun(RandomStream& random, Scenario* scenario);
 void DrawBusyRepairRun(RandomStream& random, Scenario* scenario);
 void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario);
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario);
+void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario);
 void DrawDamageRun(RandomStream& random, Scenario* scenario);
 void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario);
 

@@ -127,6 +127,43 @@ void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario) {
   scenario->fault_time = at - Instant() + Seconds(1);
 }
 
+// Collections are too large to be copied in memory, and a copy outlasts the next fault. So several
+// replicas are behind at once when a disk is lost.
+void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
+  WorldOptions& world = scenario->world;
+  world.shard = {.kept_entries = static_cast<uint32_t>(random.Below(3)),
+                 .copy_piece_bytes = 64,
+                 .copies_max = 1u << random.Below(3),
+                 .copy_bytes_per_second = 1000u << random.Below(4),
+                 .internal_limit_max = 2};
+  world.link.latency = LinkOptions().latency;
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 2,
+              .objects = 2,
+              .wrong_type = {},
+              .mix = {{"hset", 10}, {"hdel", 1}, {"hget", 1}},
+              .final_reads = true,
+              .think = Milliseconds(25),
+              .sticky = {1, 1}};
+  workload.home_nodes = 1;
+  workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
+  workload.sizes.elements = 48;
+  workload.sizes.value_bytes = 100;
+  Instant at = Instant() + Milliseconds(500);
+  for (uint32_t i = 0, absences = world.nodes - 1 + random.Below(3); i < absences; ++i) {
+    const Duration away = random.Between(Milliseconds(100), Milliseconds(400));
+    const NodeId node(2 + i % (world.nodes - 1));
+    scenario->events.push_back({.at = at, .kind = faults::kCrash, .node = node, .lasts = away});
+    at = at + away + random.Between(Milliseconds(50), Milliseconds(400));
+  }
+  scenario->events.push_back({.at = at, .kind = faults::kWipeDisk, .node = NodeId(1)});
+  scenario->events.push_back(
+      {.at = at + Milliseconds(50), .kind = faults::kRestart, .node = NodeId(1)});
+  scenario->fault_time = at - Instant() + Seconds(1);
+  scenario->event_budget = 0;
+}
+
 // One node's disk is damaged again and again, while objects come and go.
 void DrawDamageRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);

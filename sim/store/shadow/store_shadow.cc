@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "core/elements/double_buffered_engine.h"
 #include "sim/store/shadow/checked_engine.h"
 #include "sim/store/shadow/checked_log.h"
 
@@ -54,6 +55,7 @@ std::unique_ptr<CheckedStores> StoreShadow::Wrap(EntryStore* entries, StorageEng
 
 void StoreShadow::OnLogDurable(const EntryRecord& record, uint64_t sequence) {
   last_log_record_ = sequence;
+  if (record.kind == EntryRecord::Kind::kRemoved) released_.erase(record.object);
   if (record.value == nullptr || record.value->elements == Value::Elements::kNone) return;
   EntryId& highest = on_platter_[record.object];
   highest = std::max(highest, record.entry);
@@ -66,16 +68,32 @@ void StoreShadow::OnEngineDurable(std::string_view object, EntryId entry) {
                               " as durable, " + why);
   };
   if (!engine_.OnDurable(object, entry)) fail(kEngineShadowName, "which it was never given");
-  const auto logged = on_platter_.find(object);
+  const auto logged = on_platter_.find(ObjectStoredAs(object));
   if ((logged == on_platter_.end() || logged->second < entry) && !harmed()) {
     fail(kElementsKeptName, "which is not yet durable in the log");
   }
 }
 
-void StoreShadow::CheckAgreement(std::string_view object) {
+EntryId StoreShadow::DurableElements(std::string_view object) const {
+  const auto under = [this](std::string_view name) {
+    return std::min(engine_.OldestPossible(name).applied, engine_.LabelOf(name).applied);
+  };
+  return std::max(under(object), under(AlternateNameOf(object)));
+}
+
+bool StoreShadow::KeepsEntry(std::string_view name, EntryId entry) const {
+  const LogShadow::Object& object = log_.Of(name);
+  const auto released = released_.find(name);
+  return (released == released_.end() || released->second < entry) &&
+         object.possible.back().base <= entry && entry <= object.log().chosen &&
+         object.chosen.contains(entry);
+}
+
+void StoreShadow::CheckAgreement(std::string_view stored_as) {
   if (falsified_) return;
-  const EntryId entry = engine_.LabelOf(object).applied;
-  const uint64_t digest = engine_.DigestOf(object);
+  const std::string_view object = ObjectStoredAs(stored_as);
+  const EntryId entry = engine_.LabelOf(stored_as).applied;
+  const uint64_t digest = engine_.DigestOf(stored_as);
   if (options_.digests->try_emplace({std::string(object), entry}, digest).first->second == digest) {
     return;
   }
@@ -83,25 +101,32 @@ void StoreShadow::CheckAgreement(std::string_view object) {
                                       ToString(entry) + " differ from those of an earlier replica");
 }
 
-void StoreShadow::CheckRelease(std::string_view object, EntryId upto) const {
-  if (upto <= engine_.HighestDurable(object)) return;
+void StoreShadow::CheckRelease(std::string_view object, EntryId upto) {
+  EntryId& released = released_[std::string(object)];
+  released = std::max(released, upto);
+  options_.on_discard(object);
+  if (upto <= engine_.HighestDurable(object) ||
+      upto <= engine_.HighestDurable(AlternateNameOf(object)))
+    return;
   context_.fail(kElementsKeptName, std::string(object) + ": the log releases entry " +
                                        ToString(upto) + ", which is not yet durable in the engine");
 }
 
-// After a change of members, a node also drops the elements of objects that it has handed over.
-void StoreShadow::CheckDrop(std::string_view object, const EntryStore& entries) const {
-  if (harmed() || falsified_ || entries.generations().configuration.changed()) {
-    return;
-  }
+// The oracle "elements can be rebuilt" also judges the objects that a node has handed over.
+void StoreShadow::CheckDrop(std::string_view stored_as, const EntryStore& entries) const {
+  const std::string_view object = ObjectStoredAs(stored_as);
+  options_.on_discard(object);
+  if (harmed() || falsified_ || entries.generations().configuration.changed()) return;
+  const EntryId dropped = engine_.LabelOf(stored_as).applied;
   const LogState& log = log_.Of(object).log();
-  if (log.chosen_value == nullptr || log.chosen_value->elements == Value::Elements::kNone ||
-      log.chosen != engine_.LabelOf(object).applied) {
+  if (dropped == EntryId() || dropped > log.chosen || dropped < DurableElements(object) ||
+      log.chosen_value->elements == Value::Elements::kNone) {
     return;
   }
   context_.fail(kElementsKeptName, std::string(object) +
                                        ": the engine drops the elements of entry " +
-                                       ToString(log.chosen) + ", the newest one in the log");
+                                       ToString(dropped) + ", on which entry " +
+                                       ToString(log.chosen) + " of the log depends");
 }
 
 }  // namespace paxosstore::sim

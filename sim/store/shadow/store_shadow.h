@@ -5,7 +5,8 @@
 // restore an object's elements from its own disk if it could do so before. So
 // - an engine reports an entry as durable only when the platter of the log has that entry,
 // - the log is told to release only entries that the engine has reported as durable, and
-// - the engine is not told to drop the elements of the entry that is the newest one in the log.
+// - the engine is told to drop complete elements only if it has newer ones on disk, or if the log
+//   has a later entry that does not depend on them.
 //
 // Oracle "elements agree": whenever two replicas have applied the same entry of an object, they
 // have the same elements, whether they got them from their logs or by a copy.
@@ -13,6 +14,7 @@
 #define PAXOSSTORE_SIM_STORE_SHADOW_STORE_SHADOW_H_
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -55,6 +57,8 @@ class StoreShadow {
     // An object is read back from the engine after one in this many write batches. 0 disables that.
     uint32_t read_one_batch_in;
     uint64_t seed;
+    // Called when the engine drops elements of the object, or the log releases entries of it.
+    std::function<void(std::string_view object)> on_discard;
   };
 
   explicit StoreShadow(Options options);
@@ -82,6 +86,11 @@ class StoreShadow {
   // Returns true if the disk has ever lost, damaged or misread data, or the node has deleted the
   // stores. They may then report errors and restart in an earlier state.
   bool harmed() const;
+  // Returns an entry up to which the engine has the object's complete elements, now and after any
+  // crash; 0 if there is none.
+  EntryId DurableElements(std::string_view object) const;
+  // Returns whether the log has the value of this chosen entry, and may not clean it away.
+  bool KeepsEntry(std::string_view object, EntryId entry) const;
   const std::string& name() const { return options_.name; }
   const EngineShadow& engine() const { return engine_; }
   const LogShadow& log() const { return log_; }
@@ -91,9 +100,9 @@ class StoreShadow {
   uint64_t last_log_record() const { return last_log_record_; }
 
  private:
-  void CheckAgreement(std::string_view object);
-  void CheckRelease(std::string_view object, EntryId upto) const;
-  void CheckDrop(std::string_view object, const EntryStore& entries) const;
+  void CheckAgreement(std::string_view stored_as);
+  void CheckRelease(std::string_view object, EntryId upto);
+  void CheckDrop(std::string_view stored_as, const EntryStore& entries) const;
 
   const Options options_;
   const ShadowContext context_;
@@ -101,6 +110,8 @@ class StoreShadow {
   LogShadow log_;
   // For each object, the highest entry whose value has ever been durable in the log.
   std::map<std::string, EntryId, std::less<>> on_platter_;
+  // For each object, the highest entry that was released since the log last removed the object.
+  std::map<std::string, EntryId, std::less<>> released_;
   uint64_t engine_reports_ = 0;
   uint64_t last_log_record_ = 0;
   uint64_t openings_ = 0;

@@ -30,6 +30,8 @@ class Monitor {
   // Called when the node's replica learns that `value` is chosen at `entry` of the object.
   virtual void OnChosen(NodeId /*node*/, std::string_view /*object*/, EntryId /*entry*/,
                         const Value& /*value*/) {}
+  // Called when the node's engine drops elements of the object, or its log releases entries of it.
+  virtual void OnDiscard(NodeId /*node*/, std::string_view /*object*/) {}
   // Called when a client's request arrives at the node. `ticket` identifies it among the open
   // requests of that process and shard. OnResult follows, unless the process ends first.
   virtual void OnRequest(NodeId /*node*/, uint64_t /*ticket*/, const Request& /*request*/) {}

@@ -68,13 +68,17 @@ ReplicaHost::ReplicaHost(HostContext context, NodeId node, ShardId shard, Claims
       std::ranges::copy(FilesBesideLog(), std::back_inserter(targets));
     return targets;
   });
+  const auto on_discard = [this](std::string_view object) {
+    for (Monitor* monitor : *context_.monitors) monitor->OnDiscard(node_, object);
+  };
   shadow_ = std::make_unique<StoreShadow>(
       StoreShadow::Options{.name = ActorName(node, shard),
                            .judge = context.judge,
                            .disk = &disk_,
                            .digests = context.element_digests.get(),
                            .read_one_batch_in = context.options->read_one_batch_in,
-                           .seed = Salt()});
+                           .seed = Salt(),
+                           .on_discard = on_discard});
   if (context.options->engines_differ) shadow_->OnFalsified();
 }
 
@@ -270,7 +274,7 @@ void ReplicaHost::ForgetDeleted() {
 }
 
 EntryId ReplicaHost::FlushedElements(std::string_view object) const {
-  return shadow_ == nullptr ? EntryId() : shadow_->engine().OldestPossible(object).applied;
+  return shadow_ == nullptr ? EntryId() : shadow_->DurableElements(object);
 }
 
 void ReplicaHost::StopProcess() {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/elements/double_buffered_engine.h"
 #include "sim/store/shadow/store_shadow.h"
 #include "sim/store/world/replica_host.h"
 #include "storage/entries/memory_file.h"
@@ -42,12 +43,13 @@ bool ReplicaHost::RotBesideLog(uint32_t bits) {
 }
 
 void ReplicaHost::FalsifyElements(const std::string& object, const ElementBatch& elements) {
-  const EntryId applied = engine().Applied(object);
+  DoubleBufferedEngine copies(&engine());
+  const EntryId applied = copies.Applied(object);
   falsified_ = object;
   if (shadow_ != nullptr) shadow_->OnFalsified();
   OnElementsDropped(object);
-  CHECK(engine().Drop(object).ok());
-  CHECK(engine().Apply(object, applied, elements).ok());
+  CHECK(copies.Drop(object).ok());
+  CHECK(copies.Apply(object, applied, elements).ok());
 }
 
 // A log that has lost records continues after a gap in their numbers.

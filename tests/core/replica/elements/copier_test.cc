@@ -190,6 +190,87 @@ TEST(Copier, ACopyEndsIfTheDamageIsReportedAfterTheObjectWasDeleted) {
   EXPECT_FALSE(replica.k().engine.copying.has_value());
 }
 
+// Has entry 1 of k, and has imported the first piece of entry 5 beside it.
+struct ImportingReplica : BehindReplica {
+  explicit ImportingReplica(uint32_t format = storage::kDataFormat)
+      : BehindReplica(/*has_first=*/true, {.internal_limit_max = 2}) {
+    data_format = format;
+    copier.Prepare(k(), /*wanted=*/true);
+    ReceivePiece({{"b", std::string(200, 'x')}}, /*finished=*/false);
+    ReceivePiece({{"c", "3"}}, /*finished=*/false);
+  }
+  void ReceivePiece(std::vector<StorageEngine::Change> changes, bool finished) {
+    Run(Microseconds(1));
+    const auto [donor, query] = Asked();
+    ElementsReply piece = Changes(query, 5, std::move(changes));
+    piece.finished = finished;
+    copier.Receive(donor, piece);
+  }
+  void FinishCopy() {
+    ReceivePiece({{"e", "5"}}, /*finished=*/true);
+    ReceivePiece({}, /*finished=*/true);
+  }
+  static std::vector<std::string> NamesIn(const StorageEngine& stored) {
+    std::vector<std::string> names;
+    stored.Visit({}, 10, [&](std::string_view name, EntryId) { names.emplace_back(name); });
+    return names;
+  }
+};
+
+TEST(Copier, KeepsItsElementsUntilALargeCopyIsCompleteAndDurable) {
+  ImportingReplica replica;
+  ASSERT_EQ(replica.Held(), "1: a=1");
+  replica.FinishCopy();
+  EXPECT_EQ(replica.Held(), "5: c=3 e=5");
+  EXPECT_EQ(replica.engine.Applied("k"), EntryId(1));
+  EXPECT_EQ(replica.elements.CountLacking(), 1u);
+  replica.Run(Seconds(1));
+  EXPECT_EQ(replica.elements.CountLacking(), 0u);
+  EXPECT_EQ(replica.NamesIn(replica.engine), std::vector{AlternateNameOf("k")});
+  const DoubleBufferedEngine restarted(&replica.engine);
+  EXPECT_EQ(restarted.Applied("k"), EntryId(5));
+  EXPECT_EQ(replica.NamesIn(restarted), std::vector<std::string>{"k"});
+  replica.Learn("k", 6, storage::MakeElementsValue(6, "", Value::Elements::kNone));
+  replica.elements.ApplyAll();
+  EXPECT_TRUE(replica.NamesIn(replica.engine).empty());
+}
+
+TEST(Copier, GathersALargeCopyInMemoryDuringAnUpgrade) {
+  ImportingReplica replica(kDataFormatOfAlternateNames - 1);
+  EXPECT_EQ(replica.Held(), "1: a=1");
+  replica.FinishCopy();
+  EXPECT_EQ(replica.engine.Applied("k"), EntryId(5));
+  EXPECT_EQ(replica.NamesIn(replica.engine), std::vector<std::string>{"k"});
+}
+
+TEST(Copier, FallsBackToLogEntriesIfNoReplicaCanContinueTheCopy) {
+  ImportingReplica replica;
+  replica.copier.Receive(n3, replica.Changes(replica.Asked().second, 0, {}));
+  const auto [donor, query] = replica.Asked();
+  ASSERT_EQ(donor, n3);
+  ASSERT_EQ(query.since, EntryId(1));
+  ElementsReply reply = replica.Changes(query, 0, {});
+  for (uint64_t entry = 2; entry <= 4; ++entry)
+    reply.entries.push_back({EntryId(entry), Puts(entry, "b", std::to_string(entry))});
+  replica.copier.Receive(donor, reply);
+  EXPECT_EQ(replica.Held(), "5: a=1 b=4 e=5");
+  EXPECT_EQ(replica.NamesIn(replica.engine), std::vector<std::string>{"k"});
+}
+
+TEST(Copier, OnAFullDiskItGivesUpTheNewCopyAndVotesOnlyForADeletion) {
+  ImportingReplica replica;
+  PaxosMessage change, deletion;
+  change.state.value = Puts(6, "f", "6");
+  deletion.state.value = storage::MakeElementsValue(6, "", Value::Elements::kNone);
+  EXPECT_FALSE(replica.elements.LacksRoomFor(replica.k(), change));
+  replica.SetRoom(false);
+  replica.ReceivePiece({{"d", "4"}}, /*finished=*/false);
+  EXPECT_EQ(replica.Held(), "1: a=1");
+  EXPECT_EQ(replica.NamesIn(replica.engine), std::vector<std::string>{"k"});
+  EXPECT_TRUE(replica.elements.LacksRoomFor(replica.k(), change));
+  EXPECT_FALSE(replica.elements.LacksRoomFor(replica.k(), deletion));
+}
+
 TEST(Copier, AloneLostElementsAreTheEnd) {
   CopyingReplica replica({}, /*nodes=*/1);
   replica.Put(5, "e", "5");

@@ -20,7 +20,7 @@ struct CopyingReplica : LoneReplica {
   explicit CopyingReplica(const ShardOptions& options = {}, uint32_t nodes = 3)
       : LoneReplica({.shard = options, .empty_disk = false, .nodes = nodes}) {}
 
-  void OnLoaded(Object& object) override { elements.applier.OnLoaded(object); }
+  void OnLoaded(Object& object) override { elements.OnLoaded(object); }
   void OnChosen(Object& object) override { elements.OnChosen(object); }
 
   Object& k() { return *objects.Get("k"); }
@@ -30,10 +30,10 @@ struct CopyingReplica : LoneReplica {
   }
   // What the engine has of k: "2: a=1 b=2", after the number of the entry.
   std::string Held() const {
-    const EntryId applied = engine.Applied("k");
+    const EntryId applied = core.engine.Applied("k");
     std::string text = ToString(applied) + ":";
     if (applied == EntryId()) return text;
-    const auto all = engine.ReadChanges("k", EntryId(), "", size_t{1} << 20);
+    const auto all = core.engine.ReadChanges("k", EntryId(), "", size_t{1} << 20);
     for (const StorageEngine::Change& change : all->changes) {
       text += " " + change.name + "=" + *change.value;
     }

@@ -107,17 +107,30 @@ class CopiedObject {
 struct Engine {
   Elements elements;
   EntryId applied;
+  Elements imported;
   std::string progress;
 
-  void Do(const ElementBatch& batch) {
-    if (batch.clear) elements.clear();
-    for (const ElementOp& op : batch.ops) {
+  void Do(const ElementCopy::Step& step) {
+    using Kind = ElementCopy::Step::Kind;
+    if (step.kind == Kind::kNothing || step.kind == Kind::kMore) return;
+    Elements& target = step.kind == Kind::kApply ? elements : imported;
+    if (step.batch.clear) target.clear();
+    for (const ElementOp& op : step.batch.ops) {
       if (op.kind == ElementOp::Kind::kPut) {
-        elements[op.name] = op.value;
+        target[op.name] = op.value;
       } else {
-        elements.erase(op.name);
+        target.erase(op.name);
       }
     }
+    if (step.kind == Kind::kImport) {
+      progress = step.progress;
+      return;
+    }
+    RC_ASSERT(step.entry > applied);
+    applied = step.entry;
+    if (step.kind == Kind::kApply) return;
+    elements = std::exchange(imported, {});
+    progress.clear();
   }
 };
 
@@ -137,7 +150,9 @@ EntryId SomeEntry(EntryId from, EntryId to) {
 
 // One answer of some donor, at least as far as `least`, and what it makes of the engine.
 void Step(CopiedObject& object, Engine& engine, ElementCopy& copy, EntryId least) {
-  const ElementsQuery query = copy.Query();
+  const bool falls_back = *rc::gen::inRange(0, 5) == 4;
+  const ElementsQuery query =
+      falls_back ? copy.FallbackQuery().value_or(copy.Query()) : copy.Query();
   const EntryId at = SomeEntry(least, object.newest());
   const EntryId known = SomeEntry(EntryId(), EntryId(at.value() / 2));
   std::optional<ElementsReply> reply;
@@ -145,27 +160,7 @@ void Step(CopiedObject& object, Engine& engine, ElementCopy& copy, EntryId least
   if (!reply.has_value()) {
     reply = object.Answer(query, at, known, *rc::gen::inRange<size_t>(1, 6));
   }
-  const ElementCopy::Step step = copy.Receive(*reply);
-  using Kind = ElementCopy::Step::Kind;
-  switch (step.kind) {
-    case Kind::kNothing:
-    case Kind::kMore:
-      return;
-    case Kind::kImport:
-      RC_ASSERT(engine.applied == EntryId());
-      engine.Do(step.batch);
-      engine.progress = step.progress;
-      return;
-    case Kind::kDrop:
-      engine = {};
-      return;
-    case Kind::kApply:
-      RC_ASSERT(step.entry > engine.applied);
-      engine.Do(step.batch);
-      engine.applied = step.entry;
-      engine.progress.clear();
-      return;
-  }
+  engine.Do(copy.Receive(*reply));
 }
 
 RC_GTEST_PROP(ElementCopy, WhatItAppliesIsTheStateOfTheEntry, ()) {
@@ -179,7 +174,9 @@ RC_GTEST_PROP(ElementCopy, WhatItAppliesIsTheStateOfTheEntry, ()) {
   }
   const EntryId goal = object.newest().Next();
   object.Change("z", "goal");
-  ElementCopy copy(engine.applied, engine.progress);
+  const uint64_t gathered_max = *rc::gen::element<uint64_t>(4, ElementCopy::kGatheredMax);
+  const auto resume = [&] { return ElementCopy(engine.applied, engine.progress, gathered_max); };
+  ElementCopy copy = resume();
   for (int turn = 0; engine.applied < goal; ++turn) {
     RC_ASSERT(turn < 2000);
     // In the end the object comes to rest, and all donors are up to date.
@@ -189,10 +186,10 @@ RC_GTEST_PROP(ElementCopy, WhatItAppliesIsTheStateOfTheEntry, ()) {
     Step(object, engine, copy, calm ? object.newest() : EntryId(1));
     if (engine.applied != before) {
       RC_ASSERT(engine.elements == object.At(engine.applied));
-      copy = ElementCopy(engine.applied, engine.progress);
+      copy = resume();
     }
     // A crash of the asker: what its engine holds is all that is left.
-    if (!calm && *rc::gen::inRange(0, 10) == 0) copy = ElementCopy(engine.applied, engine.progress);
+    if (!calm && *rc::gen::inRange(0, 10) == 0) copy = resume();
   }
 }
 
@@ -206,10 +203,7 @@ RC_GTEST_PROP(ElementCopy, LateAndRepeatedAnswersAreHarmless, ()) {
     ChangeSome(object, 1);
     said.push_back(object.Answer(copy.Query(), object.newest(), EntryId(), 2));
     const ElementsReply reply = said[*rc::gen::inRange<size_t>(0, said.size())];
-    const ElementCopy::Step step = copy.Receive(reply);
-    if (step.kind == ElementCopy::Step::Kind::kNothing) continue;
-    engine.Do(step.batch);
-    if (step.kind == ElementCopy::Step::Kind::kApply) engine.applied = step.entry;
+    engine.Do(copy.Receive(reply));
   }
   if (engine.applied != EntryId()) RC_ASSERT(engine.elements == object.At(engine.applied));
 }

@@ -14,6 +14,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kCopyRestsOnNothing", "Copier.BeginsAgainIfTheEngineHasLostWhatTheCopyRestsOn"},
         {"kCopyOutlivesObject", "Copier.ACopyEndsIfTheObjectIsDeletedMeanwhile"},
         {"kCopyChasesWrites", "Copier.CorrectsItsPiecesByTheEntriesThatItHasLearntMeanwhile"},
+        {"kCopyDropsOldElements", "Copier.KeepsItsElementsUntilALargeCopyIsCompleteAndDurable"},
+        {"kCopyWaitsForLostDonor", "Copier.FallsBackToLogEntriesIfNoReplicaCanContinueTheCopy"},
         {"kElementsNotCompared", "Comparer.ElementsThatBothOthersHaveOtherwiseAreReplaced"},
     }),
     PlantedBugCases::NameOf);

@@ -83,7 +83,7 @@ class Shadows : public testing::Test {
   DiskModel disk_{&queue_, actor_, &decisions_};
   Judge judge_{[] { return Moment(); }};
   StoreShadow::Digests digests_;
-  StoreShadow shadow_{{"n1", &judge_, &disk_, &digests_, 0, 1}};
+  StoreShadow shadow_{{"n1", &judge_, &disk_, &digests_, 0, 1, [](std::string_view) {}}};
   std::unique_ptr<SimExecutor> executor_;
   std::unique_ptr<SimDisk> mounted_;
   storage::Stores real_;
