@@ -72,9 +72,8 @@ struct Request {
   // take effect in order. (A replica keeps all requests in order anyway; a Forwarder needs to know
   // which requests belong together.)
   uint64_t connection = 0;
-  // The keys that the client has watched (WATCH). The commands run only if all of them are
-  // unchanged; otherwise the result is kOk without replies. A hash, list, set or table counts as
-  // changed when anything in its object has changed.
+  // The keys that the client has watched (WATCH). The commands run only if none of them was
+  // written since (core/model/key_versions.h); otherwise the result is kOk without replies.
   std::vector<SeenKey> unchanged = {};
   // The id that a forwarding node has given this request, the same in all attempts; 0 if there is
   // none. The node uses the id to fetch a large answer in several messages.

@@ -12,7 +12,8 @@ paxosstore_library(core_model PLANTED
     tables/tables_read.cc script/lua_bits.cc script/lua_json.cc script/lua_library.cc script/lua_matcher.cc
     script/lua_msgpack.cc script/lua_patterns.cc script/lua_redis.cc script/lua_state.cc script/lua_values.cc
     script/lua_struct.cc script/script_call.cc script/script_scans.cc attached_messages.cc script/shebang.cc
-  PLANTED_SOURCES collection.cc key_table.cc keyspace.cc lists/list.cc tables/open_table.cc sorted_sets/sorted_set.cc streams/stream.cc
+  PLANTED_SOURCES collection.cc key_table.cc key_versions.cc
+    keyspace.cc lists/list.cc tables/open_table.cc sorted_sets/sorted_set.cc streams/stream.cc
     streams/stream_group.cc hashes/hashes_write.cc lists/lists_write.cc sets/set_algebra.cc sets/sets_write.cc
     streams/stream_groups.cc streams/streams_write.cc strings/strings_write.cc tables/tables_write.cc script/script.cc
   LINK core_base core_elements absl::btree absl::flat_hash_map absl::status absl::statusor absl::strings Boost::headers

@@ -37,4 +37,8 @@ std::string WithChangeCount(std::string content, ElementOverlay& elements) {
   return content + elements.Get(NameOfChangeCount(*entry)).value_or("");
 }
 
+bool EndsWithChangeCount(std::string_view content) {
+  return !content.empty() && !DecodeKeyEntry(content).has_value();
+}
+
 }  // namespace paxosstore::model

@@ -1,6 +1,6 @@
-// Counts the changes of each collection in a declared object, for WATCH. In other objects a watched
-// collection counts as changed when the object's version has. A declared object may be written all
-// the time, so no such transaction would ever succeed there.
+// Counts the changes of each collection in a declared object, which is how version 1.0 implements
+// WATCH there. The counts are maintained until the object records key versions (key_versions.h),
+// because nodes of that version rely on them during an upgrade.
 //
 // A count is an element of the reserved collection 2^63 + 1. Its name is the id of the counted
 // collection. Both numbers have 8 bytes, the most significant first.
@@ -19,8 +19,10 @@ void CountChange(const KeyEntry& entry, ElementOverlay& elements);
 void ForgetChangeCount(const KeyEntry& entry, ElementOverlay& elements);
 
 // Appends the count to the `content` of a collection (ContentOf). The result differs after any
-// change of the collection, and TellsAll is true for it. Other contents are returned as they are.
+// change of the collection. Other contents are returned as they are.
 std::string WithChangeCount(std::string content, ElementOverlay& elements);
+// Returns whether WithChangeCount has appended a count to `content`.
+bool EndsWithChangeCount(std::string_view content);
 
 }  // namespace paxosstore::model
 

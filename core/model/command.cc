@@ -178,9 +178,4 @@ std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_
   return HasExpired(*entry, state) ? "" : Encode(*entry);
 }
 
-bool TellsAll(std::string_view content) {
-  const std::optional<KeyEntry> entry = DecodeKeyEntry(content);
-  return !entry.has_value() || entry->type == KeyType::kString;
-}
-
 }  // namespace paxosstore::model

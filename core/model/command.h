@@ -122,12 +122,7 @@ bool IsAboutWholeObject(const Command& command);
 inline constexpr std::string_view kPlaceholderKey = "\xff(a script without keys)";
 
 // Returns the encoded KeyEntry of `key`, or an empty string if the key is missing or has expired.
-// Comparing two results shows whether a string key has changed. For a collection the elements are
-// not included, so an equal result means only the same collection with the same element count.
 std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_view key);
-// Returns whether `content`, an encoded key entry from ContentOf, describes the key completely.
-// This is false for a collection, because its elements are stored separately.
-bool TellsAll(std::string_view content);
 
 }  // namespace paxosstore::model
 

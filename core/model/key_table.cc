@@ -105,6 +105,9 @@ void KeyTable::StoreAll() {
     Store(key, seen);
   }
   if (expiries_changed) state_.stored.first_expiry_ms = FirstExpiryMs(elements_);
+  // An object without keys loses its elements, including those that record removals.
+  if (state_.stored.count == 0 && state_.versions.has_value())
+    state_.versions->forgotten = state_.versions->evicted;
 }
 
 void KeyTable::Store(const std::string& key, Seen& seen) {

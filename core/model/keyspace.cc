@@ -12,6 +12,7 @@
 #include "core/model/change_counts.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
+#include "core/model/key_versions.h"
 #include "core/model/limits.h"
 #include "core/model/reply_budget.h"
 
@@ -51,6 +52,15 @@ void DropElements(const KeyEntry& entry, std::string_view object, ElementOverlay
   // A sorted set without members may still have elements of its rank index.
   if (entry.elements == 0 && entry.type != KeyType::kSortedSet) return;
   elements.DeleteRange(CollectionBegin(entry.collection), CollectionEnd(entry.collection));
+}
+
+// Records for WATCH that `entry`, the entry of `key`, is written. Returns `entry`.
+KeyEntry& MarkWritten(ObjectState& state, ElementOverlay& elements, std::string_view object,
+                      std::string_view key, KeyEntry& entry) {
+  RecordWrite(state, object, key, entry);
+  if (entry.type != KeyType::kString && !state.versions.has_value() && IsDeclaredObject(object))
+    CountChange(entry, elements);
+  return entry;
 }
 
 }  // namespace
@@ -105,6 +115,7 @@ const KeyEntry* Keyspace::Live(std::string_view key) {
            entry->expires_at_ms, state_.expired_upto_ms());
   if (PLANTED_BUG(kExpiredKeyTold)) return entry;
   DropElements(*entry, object_, elements_);
+  RecordRemoval(state_, elements_, object_, key);
   table_.Erase(key);
   changed_ = true;
   ++counts_.expired;
@@ -116,17 +127,18 @@ KeyEntry* Keyspace::FindForChange(std::string_view key) {
   KeyEntry* const entry = table_.FindForChange(key);
   if (entry == nullptr) return nullptr;
   changed_ = true;
-  if (entry->type != KeyType::kString && IsDeclaredObject(object_)) CountChange(*entry, elements_);
+  MarkWritten(state_, elements_, object_, key, *entry);
   return HasExpired(*entry, state_) && Live(key) == nullptr ? nullptr : entry;
 }
 
 KeyEntry& Keyspace::Fresh(std::string_view key) {
   KeyEntry* const entry = FindForChange(key);
   changed_ = true;
-  if (entry == nullptr) return table_.Add(key);
-  DropElements(*entry, object_, elements_);
-  *entry = KeyEntry{};
-  return *entry;
+  if (entry != nullptr) {
+    DropElements(*entry, object_, elements_);
+    *entry = KeyEntry{};
+  }
+  return MarkWritten(state_, elements_, object_, key, entry != nullptr ? *entry : table_.Add(key));
 }
 
 KeyEntry& Keyspace::Put(std::string_view key) {
@@ -138,8 +150,7 @@ KeyEntry& Keyspace::Create(std::string_view key, KeyType type) {
   KeyEntry& entry = Fresh(key);
   entry.type = type;
   entry.collection = ++state_.last_collection;
-  if (IsDeclaredObject(object_)) CountChange(entry, elements_);
-  return entry;
+  return MarkWritten(state_, elements_, object_, key, entry);
 }
 
 bool Keyspace::Erase(std::string_view key) {
@@ -147,6 +158,7 @@ bool Keyspace::Erase(std::string_view key) {
   const KeyEntry* const entry = Live(key);
   if (entry == nullptr) return false;
   DropElements(*entry, object_, elements_);
+  RecordRemoval(state_, elements_, object_, key);
   table_.Erase(key);
   changed_ = true;
   return true;
@@ -157,9 +169,10 @@ void Keyspace::Rename(const std::string& from, const std::string& to) {
   changed_ = true;
   if (from == to) return;
   KeyEntry entry = *Live(from);
-  if (IsDeclaredObject(object_)) CountChange(entry, elements_);
+  RecordRemoval(state_, elements_, object_, from);
   table_.Erase(from);
-  Fresh(to) = std::move(entry);
+  KeyEntry& renamed = Fresh(to) = std::move(entry);
+  MarkWritten(state_, elements_, object_, to, renamed);
 }
 
 void Keyspace::Copy(const std::string& from, const std::string& to) {
@@ -168,6 +181,7 @@ void Keyspace::Copy(const std::string& from, const std::string& to) {
   const uint64_t collection = copy.collection;
   copy = entry;
   copy.collection = collection;
+  RecordWrite(state_, object_, to, copy);
   if (entry.type == KeyType::kString) return;
   std::vector<std::pair<std::string, std::string>> elements;
   elements_.Scan(CollectionBegin(entry.collection), CollectionEnd(entry.collection),
@@ -234,6 +248,7 @@ bool Keyspace::RemoveExpired() {
 
 void Keyspace::Clear() {
   if (table_.empty()) return;
+  RecordClear(state_);
   table_.Clear();
   changed_ = true;
 }

@@ -12,6 +12,8 @@
 #include "core/model/tables/table_schema.h"
 
 // An ObjectState is encoded as follows:
+//   only if it has KeyVersions: the varints 6, since, forgotten, evicted, the number of removals,
+//           and the bucket and version of each
 //   only if a script has read the time: varint 5, and varint that time in microseconds, never 0
 //   varint  format: 4 if the keys are elements; else 1 if the object never had a collection, 2 if
 //           it has only hashes and tables beside strings, else 3
@@ -23,7 +25,9 @@
 //     varint          time in ms when the first of them does, unless that number is 0
 //   the others, for each key, in ascending byte order:
 //     varint + bytes  key
-//     varint          kind: twice the type (KeyType), plus 1 if it has an expiry time
+//     varint          kind: twice the type (KeyType), plus 1 if it has an expiry time,
+//                     plus 16 if it has a version
+//     varint          version, if it has one, never 0
 //     varint          expiry time in ms, odd kinds only, never 0
 //     varint + bytes  KeyEntry::value, of all but hashes and sets
 //     varint          collection id, of all but strings; never 0, at most the newest one, no two
@@ -42,6 +46,8 @@ constexpr uint64_t kWithCollections = 2;
 constexpr uint64_t kWithListsOrSets = 3;
 constexpr uint64_t kKeysAreElements = 4;
 constexpr uint64_t kScriptTimeFollows = 5;
+constexpr uint64_t kVersionsFollow = 6;
+constexpr uint64_t kKindHasVersion = 16;
 // The greatest collection id. It is unreachable in practice, and adding one does not overflow.
 constexpr uint64_t kCollectionMax = uint64_t{1} << 62;
 
@@ -59,7 +65,8 @@ uint64_t FormatOf(const ObjectState& state) {
 }
 
 uint64_t KindOf(const KeyEntry& entry) {
-  return 2 * static_cast<uint64_t>(entry.type) + (entry.expires_at_ms == 0 ? 0 : 1);
+  return 2 * static_cast<uint64_t>(entry.type) + (entry.expires_at_ms == 0 ? 0 : 1) +
+         (entry.version == 0 ? 0 : kKindHasVersion);
 }
 
 bool HasValue(const KeyEntry& entry) {
@@ -68,7 +75,12 @@ bool HasValue(const KeyEntry& entry) {
 
 // Returns false if the bytes are not a valid entry.
 bool DecodeEntry(Decoder& in, KeyEntry& entry) {
-  const uint64_t kind = in.Varint();
+  uint64_t kind = in.Varint();
+  if (kind >= kKindHasVersion) {
+    kind -= kKindHasVersion;
+    entry.version = in.Varint();
+    if (entry.version == 0) return false;
+  }
   if (kind / 2 > static_cast<uint64_t>(KeyType::kStream)) return false;
   entry.type = static_cast<KeyType>(kind / 2);
   if (kind % 2 == 1) {
@@ -95,6 +107,7 @@ size_t VarintBytes(uint64_t value) { return (std::bit_width(value | 1) + 6) / 7;
 
 size_t EncodedBytes(const KeyEntry& entry) {
   size_t bytes = VarintBytes(KindOf(entry));
+  if (entry.version != 0) bytes += VarintBytes(entry.version);
   if (entry.expires_at_ms != 0) bytes += VarintBytes(static_cast<uint64_t>(entry.expires_at_ms));
   if (HasValue(entry)) bytes += VarintBytes(entry.value.size()) + entry.value.size();
   if (entry.type == KeyType::kString) return bytes;
@@ -106,9 +119,30 @@ bool TellsLastCollection(const ObjectState& state) {
   return state.last_collection != 0 || state.stored.count > 0;
 }
 
+// Passes the varints that encode `versions` to `put`.
+void ForEachVarint(const KeyVersions& versions, auto put) {
+  for (const uint64_t number : {kVersionsFollow, versions.since, versions.forgotten,
+                                versions.evicted, uint64_t{versions.removals.size()}}) {
+    put(number);
+  }
+  for (const auto& [bucket, version] : versions.removals) {
+    put(bucket);
+    put(version);
+  }
+}
+
+KeyVersions DecodeKeyVersions(Decoder& in) {
+  KeyVersions versions{in.Varint(), in.Varint(), in.Varint()};
+  for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left)
+    versions.removals.push_back({in.Varint(), in.Varint()});
+  return versions;
+}
+
 size_t EncodedBytes(const ObjectState& state) {
   const StoredKeys& stored = state.stored;
   size_t bytes = VarintBytes(FormatOf(state)) + VarintBytes(static_cast<uint64_t>(state.stamp_ms));
+  if (state.versions.has_value())
+    ForEachVarint(*state.versions, [&](uint64_t number) { bytes += VarintBytes(number); });
   if (state.script_time_us != 0) {
     bytes +=
         VarintBytes(kScriptTimeFollows) + VarintBytes(static_cast<uint64_t>(state.script_time_us));
@@ -128,6 +162,7 @@ size_t EncodedBytes(const ObjectState& state) {
 
 void Put(Encoder& out, const KeyEntry& entry) {
   out.Varint(KindOf(entry));
+  if (entry.version != 0) out.Varint(entry.version);
   if (entry.expires_at_ms != 0) out.Varint(static_cast<uint64_t>(entry.expires_at_ms));
   if (HasValue(entry)) out.Bytes(entry.value);
   if (entry.type == KeyType::kString) return;
@@ -136,6 +171,8 @@ void Put(Encoder& out, const KeyEntry& entry) {
 }
 
 void Put(Encoder& out, const ObjectState& state) {
+  if (state.versions.has_value())
+    ForEachVarint(*state.versions, [&](uint64_t number) { out.Varint(number); });
   if (state.script_time_us != 0) {
     out.Varint(kScriptTimeFollows);
     out.Varint(static_cast<uint64_t>(state.script_time_us));
@@ -209,11 +246,11 @@ void KeyEntries::ClearForReuse() {
   if (empty()) return;
   spare_.node = extract(begin());
   clear();
-  auto& [value, expires_at_ms, type, collection, elements] = spare_.node.mapped();
+  auto& [value, expires_at_ms, type, collection, elements, version] = spare_.node.mapped();
   value.clear();
   expires_at_ms = 0;
   type = KeyType::kString;
-  collection = elements = 0;
+  collection = elements = version = 0;
 }
 
 std::string_view ToString(KeyType type) {
@@ -282,6 +319,7 @@ std::optional<KeyEntry> DecodeKeyEntry(std::string_view bytes) {
 
 uint32_t DataFormatOf(std::string_view bytes) {
   const uint8_t format = bytes.empty() ? 0 : static_cast<uint8_t>(bytes[0]);
+  if (format == kVersionsFollow) return kDataFormatOfKeyVersions;
   return format == kScriptTimeFollows ? kDataFormatOfScriptTime : 0;
 }
 
@@ -290,9 +328,15 @@ uint32_t DataFormatOf(std::string_view bytes) {
   state->stored = {};
   state->last_collection = 0;
   state->stamp_ms = state->script_time_us = state->margin_ms = 0;
+  state->versions.reset();
+  state->next = {};
   if (bytes.empty()) return true;
   Decoder in(bytes);
   uint64_t format = in.Varint();
+  if (format == kVersionsFollow) {
+    state->versions = DecodeKeyVersions(in);
+    format = in.Varint();
+  }
   if (format == kScriptTimeFollows) {
     state->script_time_us = static_cast<int64_t>(in.Varint());
     if (state->script_time_us == 0) return false;

@@ -19,6 +19,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
@@ -50,11 +51,16 @@ struct KeyEntry {
   uint64_t collection = 0;
   // The number of elements in the collection. Only a table or a stream can exist with 0 elements.
   uint64_t elements = 0;
+  // The log entry that last wrote the key, or 0 if that was not recorded (key_versions.h).
+  uint64_t version = 0;
   friend bool operator==(const KeyEntry&, const KeyEntry&) = default;
 };
 
 // The first data format that can store ObjectState::script_time_us, the time last read by a script.
 inline constexpr uint32_t kDataFormatOfScriptTime = 13;
+
+// The first data format that can store ObjectState::versions and KeyEntry::version.
+inline constexpr uint32_t kDataFormatOfKeyVersions = 15;
 
 // The value of ObjectState::stamp_ms while the current time is unknown.
 inline constexpr int64_t kNoTime = -1;
@@ -96,6 +102,25 @@ struct StoredKeys {
   friend bool operator==(const StoredKeys&, const StoredKeys&) = default;
 };
 
+// What an object remembers about writes to its keys, besides KeyEntry::version (key_versions.h).
+// All versions are numbers of the object's log entries.
+struct KeyVersions {
+  struct Removal {
+    uint64_t bucket = 0;  // a hash of the removed key
+    uint64_t version = 0;
+    friend bool operator==(const Removal&, const Removal&) = default;
+  };
+  // Any key may have been written up to this version, when the recording began.
+  uint64_t since = 0;
+  // Any key may have been removed up to this version.
+  uint64_t forgotten = 0;
+  // The newest removal that has left `removals`. Those after `forgotten` are stored as elements.
+  uint64_t evicted = 0;
+  // The most recent removals, oldest first.
+  std::vector<Removal> removals = {};
+  friend bool operator==(const KeyVersions&, const KeyVersions&) = default;
+};
+
 struct ObjectState {
   // The object's current time, at which its commands are evaluated, in Unix milliseconds or
   // kNoTime.
@@ -110,12 +135,23 @@ struct ObjectState {
   // expires only this long after its expiry time. The value is local to the replica that evaluates
   // commands, so it is neither encoded nor compared.
   int64_t margin_ms = 0;
+  // Set once the object records a version for each key.
+  std::optional<KeyVersions> versions = {};
+  // Describes the log entry that commands are evaluated for. It is neither encoded nor compared.
+  struct NextEntry {
+    uint64_t version = 0;
+    // Whether the data format allows the object to begin recording `versions`.
+    bool may_record = false;
+    // Whether this entry has written a key without recording it.
+    bool has_unrecorded_write = false;
+  } next = {};
 
   // Returns the time up to which keys have expired, in Unix milliseconds.
   int64_t expired_upto_ms() const { return stamp_ms - margin_ms; }
   friend bool operator==(const ObjectState& a, const ObjectState& b) {
     return a.stamp_ms == b.stamp_ms && a.keys == b.keys && a.stored == b.stored &&
-           a.last_collection == b.last_collection && a.script_time_us == b.script_time_us;
+           a.last_collection == b.last_collection && a.script_time_us == b.script_time_us &&
+           a.versions == b.versions;
   }
 };
 

@@ -78,11 +78,13 @@ class SingleObjectsTest(unittest.TestCase):
                             ("WATCH rq:a; SELECT 1; MULTI; GET rq:a; EXEC", "CROSSSLOT"), ("MULTI; SELECT 1; EXEC", "EXECABORT"),
                             ("SELECT 16", "out of range"), ("SELECT 1; COPY h g DB 0", "out of range")):
             self.assertRegex(str(nodes.try_once(3, *commands(text))[-1]), error)
-        nodes.ask(1, *commands("HSET rq:h f 1; RPUSH rq:l a; ZADD rq:z 1 a"))
+        nodes.ask(1, *commands("HSET rq:h f 1; RPUSH rq:l a; ZADD rq:z 1 a; SET rq:n 100"))
         for between, expected in (("HSET rq:other f 1; HGET rq:h f; INCR rq:a", ["PONG"]), ("HSET rq:h f 2; HSET rq:h f 1", None),
                                   ("LSET rq:l 0 b", None), ("ZINCRBY rq:z 1 a", None), ("SADD rq:s b; SREM rq:s a", None),
-                                  ("RENAME rq:h rq:g; RENAME rq:g rq:h", None)):
-            self.assertEqual(nodes.ask(1, *commands(f"WATCH rq:h rq:l rq:z rq:s; {between}; MULTI; PING; EXEC"))[-1], expected, between)
+                                  ("RENAME rq:h rq:g; RENAME rq:g rq:h", None), ("INCRBY rq:n 50; DECRBY rq:n 50", None),
+                                  ("SET rq:none v; DEL rq:none", None), ("SET rq:other v; DEL rq:other", ["PONG"])):
+            self.assertEqual(nodes.ask(1, *commands(f"WATCH rq:h rq:l rq:z rq:s rq:n rq:none; {between}; MULTI; PING; EXEC"))[-1],
+                             expected, between)
 
     def test_each_database_lists_counts_and_flushes_only_its_own_keys(self):
         nodes = self.cluster(DECLARED, count=1)

@@ -34,10 +34,11 @@ These differences from Redis concern several commands:
   Without a majority, `SUBSCRIBE`, `PSUBSCRIBE` and `SSUBSCRIBE` answer `CLUSTERDOWN` ([details](OPERATIONS.md#pubsub)).
 - **`PUBLISH`, `SPUBLISH` and `PUBSUB` count the subscribers of all nodes**, as if the cluster were one Redis server
   ([details](OPERATIONS.md#counts-of-subscribers)).
-- **`WATCH`** on a collection, or on a key without a tag, takes any write to its object for a change. A string or missing
-  key with a tag is compared by its value: a change that was undone is not seen, even if the client has read the value in between.
-  If that matters, use a script, or also watch a counter that each writer increments. A
-  [declared object](SINGLE_OBJECTS.md#what-it-costs) watches most collections exactly.
+- **`WATCH`** sees every write to a key, also one that was undone. In these cases `EXEC` fails without such a write, so retry it as usual:
+  - The key is missing, and another key of its object is deleted. The chance is 1 in 16,384 for each deletion. It is certain if more
+    than eight keys are deleted and the object is or becomes nearly empty.
+  - The key is an object by itself, and a forwarded or named write to it changes nothing.
+  - Some node still runs version 1.0, and any key of the object is written.
 - **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work
   at every node and never expire. A scan ends, and returns each element that is there all the time exactly once. A number
   outside the command's range of cursors gets `ERR invalid cursor`.

@@ -9,6 +9,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/change_counts.h"
+#include "core/model/key_versions.h"
 #include "core/model/keyspace.h"
 #include "core/model/limits.h"
 #include "core/model/reply_codec.h"
@@ -55,21 +56,21 @@ void Evaluator::ForgetChanges(Object& object) {
 
 namespace {
 
-// Whether a watched key is also compared by version. The version belongs to the whole object, so a
-// string that shares its object with other keys is compared by value alone. A collection needs the
-// version, because its head does not show whether its elements have changed.
+// Whether a watched key is compared by the version of its whole object.
 bool GoesByVersion(const Object& object, const SeenKey& seen) {
-  const bool has_no_tag = seen.key == object.name && !PLANTED_BUG(kWatchComparesValue);
-  return has_no_tag || !model::TellsAll(seen.content);
+  return !object.decoded.state.versions.has_value() && !model::EndsWithChangeCount(seen.content) &&
+         !PLANTED_BUG(kWatchComparesValue);
 }
 
+// The content differs without a write if the key has expired.
 bool IsAsSeen(Object& object, const SeenKey& seen) {
   std::string content = ContentOf(object.decoded.state, object.decoded.elements, seen.key);
   if (IsDeclaredObject(object.name))
     content = model::WithChangeCount(std::move(content), object.decoded.elements);
   if (content != seen.content) return false;
-  return !GoesByVersion(object, seen) ||
-         (object.log().chosen() == seen.version && !object.decoded.changed);
+  model::ObjectState& state = object.decoded.state;
+  if (!state.versions.has_value() && !GoesByVersion(object, seen)) return true;
+  return !MayBeWrittenAfter(state, object.decoded.elements, seen.key, seen.version.value());
 }
 
 }  // namespace
@@ -89,6 +90,8 @@ bool Evaluator::IsOutdated(const Object& object, const Request& request) {
 
 bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, uint64_t* grown) {
   CHECK(object.decoded.entry == object.log().chosen());
+  SetNextEntry(object.decoded.state, object.log().pending_entry().value(),
+               core_->seam.store->data_format());
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
   const uint32_t bound = bounded ? core_->options.read_elements_max : 0;
   // The watched keys are compared without a bound, because a long read only runs the commands.
@@ -112,8 +115,11 @@ bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, 
     if (!is_as_seen) return false;
   }
   object.decoded.elements.SetPace(bound, nullptr);
-  const bool changes =
-      RunCommands(op, object.decoded.state, object.decoded.elements, replies, grown);
+  bool changes = RunCommands(op, object.decoded.state, object.decoded.elements, replies, grown);
+  for (const model::Command& command : op.request.commands) {
+    if (IsLookAt(command))
+      changes |= RecordWatch(object.decoded.state, object.name, command.Key(0));
+  }
   object.decoded.changed |= changes;
   DECISION(object.name, "evaluates {} on entry {} to {} (changes the object: {})", op.request,
            object.log().chosen(), replies, changes);

@@ -6,6 +6,7 @@
 #include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/model/command_table.h"
+#include "core/model/key_versions.h"
 #include "core/model/reply_codec.h"
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/writer.h"
@@ -55,6 +56,7 @@ RowEvaluator::Verdict RowEvaluator::Evaluate(ActiveRow& row, EntryId version,
   if (writes && !window_.Parse(chosen.window)) return Verdict::kGeneral;
   const int64_t stamp_before = std::exchange(state_.stamp_ms, stamp_ms_);
   state_.margin_ms = margin_ms_;
+  if (writes) SetNextEntry(state_, version.Next().value(), core_->seam.store->data_format());
 
   Batch& batch = row.started;
   batch.replies.clear();

@@ -137,27 +137,23 @@ void Execute(Caller& caller, Connection& connection, const ScriptedOperation& op
   const auto record = std::make_shared<Record>(caller, operation.object, operation.commands, false);
   record->OnAttempt(connection.node());
   ++caller.shared().counters.attempts;
-  connection.Exchange(
-      std::move(queries), manner,
-      [&caller, &connection, record, watched, discards](const Answers& answers) {
-        Answer answer = answers.back();
-        if (discards || (answer.ok() && HasShape(answer.reply, "_"))) answer.fate = Fate::kNotDone;
-        record->OnAnswer(answers.back(), connection);
-        record->End(answer);
-        const Operation& read = watched->operation();
-        const Operation& exec = record->operation();
-        // For a key with a {tag} or a declared prefix, WATCH may compare only the value. It can
-        // then miss a change that was undone, so such keys are not checked.
-        const std::string_view key = read.commands[0].Key(0);
-        const bool is_alone =
-            ObjectOfKey(key) == key && !caller.shared().cluster().settings().single_objects;
-        if (answer.ok() && is_alone && read.replies[0] != exec.replies[0]) {
-          caller.shared().Report(kWatchSeesChangesName,
-                                 "EXEC has run although the key changed after WATCH: " +
-                                     ToString(read) + ", then " + ToString(exec));
-        }
-        caller.End();
-      });
+  connection.Exchange(std::move(queries), manner,
+                      [&caller, &connection, record, watched, discards](const Answers& answers) {
+                        Answer answer = answers.back();
+                        if (discards || (answer.ok() && HasShape(answer.reply, "_")))
+                          answer.fate = Fate::kNotDone;
+                        record->OnAnswer(answers.back(), connection);
+                        record->End(answer);
+                        const Operation& read = watched->operation();
+                        const Operation& exec = record->operation();
+                        if (answer.ok() && read.replies[0] != exec.replies[0]) {
+                          caller.shared().Report(
+                              kWatchSeesChangesName,
+                              "EXEC has run although the key changed after WATCH: " +
+                                  ToString(read) + ", then " + ToString(exec));
+                        }
+                        caller.End();
+                      });
 }
 
 }  // namespace

@@ -1,12 +1,48 @@
 #include "sim/store/oracles/transactions.h"
 
 #include <algorithm>
+#include <string_view>
+
+#include "core/model/command_table.h"
 
 namespace paxosstore::sim {
 namespace {
 
+// Returns true if the reply proves that the command has written its first key, possibly with the
+// value that it had before.
+bool HasWrittenFirstKey(const model::Command& command, const model::Reply& reply) {
+  const auto is_one_of = [&command](std::initializer_list<std::string_view> names) {
+    return std::ranges::count(names, command.spec->name) > 0;
+  };
+  if (is_one_of({"set", "setex", "psetex", "mset", "lset"})) return reply == model::Reply::Ok();
+  if (reply.kind == model::Reply::Kind::kBulk)
+    return is_one_of({"getdel", "getset", "lpop", "rpop", "spop", "xadd"});
+  if (reply.kind != model::Reply::Kind::kInteger) return false;
+  if (is_one_of({"incr", "incrby", "decr", "decrby", "hincrby", "hset", "lpush", "rpush"}))
+    return true;
+  return reply.integer > 0 && command.KeyCount() == 1 &&
+         is_one_of(
+             {"del", "setnx", "persist", "hdel", "lrem", "sadd", "srem", "zadd", "zrem", "xdel"});
+}
+
+bool HasWrittenBetween(const Operation& other, const Operation& watch, const Operation& exec) {
+  if (other.fate != Fate::kOk || other.replies.size() != other.commands.size()) return false;
+  const bool by_version = watch.version < other.version && other.version < exec.version;
+  const bool by_time = watch.ended_at < other.started_at && other.ended_at < exec.started_at;
+  if (!by_version && !by_time) return false;
+  for (size_t i = 0; i < other.commands.size(); ++i) {
+    const model::Command& command = other.commands[i];
+    if (HasWrittenFirstKey(command, other.replies[i]) && command.Key(0) == watch.commands[0].Key(0))
+      return true;
+  }
+  return false;
+}
+
 bool MayHaveWrittenSince(const Operation& operation, const Operation& watch) {
-  if (std::ranges::none_of(operation.commands, &model::Command::MayWrite)) return false;
+  const auto may_write_key = [&watch](const model::Command& command) {
+    return command.MayWrite() && std::ranges::count(command.Keys(), watch.commands[0].Key(0)) > 0;
+  };
+  if (std::ranges::none_of(operation.commands, may_write_key)) return false;
   if (operation.fate == Fate::kUnknown) {
     return operation.effect_entry == EntryId() || operation.effect_entry > watch.version;
   }
@@ -17,10 +53,14 @@ bool MayHaveWrittenSince(const Operation& operation, const Operation& watch) {
 
 }  // namespace
 
-std::optional<std::string> FindMissedChange(const Operation& watch, const Operation& exec,
+std::optional<std::string> FindMissedChange(const std::vector<Operation>& operations,
+                                            const Operation& watch, const Operation& exec,
                                             bool has_tag) {
   // For a key without a tag, every entry between WATCH and EXEC is a change, even if it was undone.
-  const bool was_written = !has_tag && exec.version > watch.version.Next();
+  const bool was_written = (!has_tag && exec.version > watch.version.Next()) ||
+                           std::ranges::any_of(operations, [&](const Operation& other) {
+                             return HasWrittenBetween(other, watch, exec);
+                           });
   if (!was_written && watch.replies.at(0) == exec.replies.at(0)) return std::nullopt;
   return "EXEC has run although the key was written after WATCH: " + ToString(watch) + ", then " +
          ToString(exec);

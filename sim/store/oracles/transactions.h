@@ -1,5 +1,5 @@
-// Oracle "WATCH isolates": EXEC runs only if the watched key has not changed, and it is aborted
-// only if some other request may have written the object.
+// Oracle "WATCH isolates": EXEC runs only if the watched key was not written, and it is aborted
+// only if some other request may have written the key.
 //
 // WATCH and EXEC both read the key. The linearizability check verifies these reads, so comparing
 // them needs no model of the commands.
@@ -18,17 +18,17 @@ namespace paxosstore::sim {
 
 inline constexpr char kWatchIsolatesName[] = "WATCH isolates";
 
-// Checks that the watched key did not change between `watch` and `exec`, an EXEC that has run.
-// Describes the violation, or returns nullopt. `has_tag` is true if the key has a {tag}, and so
-// shares its object with other keys. REQUIRES: both operations are kOk and begin with the same
-// read.
-std::optional<std::string> FindMissedChange(const Operation& watch, const Operation& exec,
+// Checks that the watched key was not written between `watch` and `exec`, an EXEC that has run.
+// Describes the violation, or returns nullopt. `operations` is the history of the object so far.
+// `has_tag` is true if the key shares its object with other keys. REQUIRES: both operations are kOk
+// and begin with the same read.
+std::optional<std::string> FindMissedChange(const std::vector<Operation>& operations,
+                                            const Operation& watch, const Operation& exec,
                                             bool has_tag);
 
-// Checks that some write since `watch` explains why `exec` was aborted. Describes the violation, or
-// returns nullopt. `operations` is the history of the object so far. REQUIRES: the key has no
-// {tag}, and WATCH saw it present and without an expiry. Otherwise the store may write the object
-// by itself.
+// Checks that some write to the watched key since `watch` explains why `exec` was aborted.
+// Describes the violation, or returns nullopt. REQUIRES: WATCH saw the key present and without an
+// expiry. Otherwise the store may abort the transaction by itself.
 std::optional<std::string> FindNeedlessAbort(const std::vector<Operation>& operations,
                                              const Operation& watch, const Operation& exec);
 

@@ -30,6 +30,7 @@ constexpr Focus kFocuses[] = {
     {1, DrawThrottledRepairRun},
     {2, DrawReplacedMachineRun},
     {3, DrawSlowCopiesRun},
+    {2, DrawTransactionsRun, /*keeps_faults=*/true},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.

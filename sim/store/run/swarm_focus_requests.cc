@@ -1,6 +1,6 @@
 // These functions turn a randomly drawn scenario into one that stresses a single kind of request:
-// blocking commands, reads of a busy key, writes beyond the backlog limit, or large values. See
-// swarm_focus.h.
+// blocking commands, transactions, reads of a busy key, writes beyond the backlog limit, or large
+// values. See swarm_focus.h.
 #include <algorithm>
 
 #include "sim/store/run/swarm_focus.h"
@@ -22,6 +22,16 @@ void DrawWaitersRun(RandomStream& random, Scenario* scenario) {
   const Instant at = Instant() + random.Between(Milliseconds(300), Seconds(1));
   for (const NodeId node : {NodeId(1), NodeId(2)})
     scenario->events.push_back({.at = at, .kind = faults::kIsolate, .node = node});
+}
+
+// Transactions watch keys that share a tag, while other clients keep undoing each other's writes.
+void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
+  scenario->workload = {.clients = 8,
+                        .objects = 1,
+                        .tagged_of_ten = 10,
+                        .mix = {{"incrby", 3}, {"decrby", 3}, {"del", 1u << random.Below(3)}},
+                        .think = Milliseconds(10)};
+  scenario->workload.use.transactions = {1, 3};
 }
 
 // One node writes an object without a pause, and the others read it.

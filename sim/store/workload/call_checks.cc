@@ -17,10 +17,13 @@ std::optional<std::string> FindWrongExec(World& world, const ClientCall& watch,
   const SeenKey& seen = exec.terms().unchanged.at(0);
   const bool has_tag = seen.key != world.options().objects[object];
   if (exec.operation().fate == Fate::kOk) {
-    return FindMissedChange(watch.operation(), exec.operation(), has_tag);
+    return FindMissedChange(world.history().of(object), watch.operation(), exec.operation(),
+                            has_tag);
   }
   const std::optional<model::KeyEntry> key = model::DecodeKeyEntry(seen.content);
-  if (has_tag || !key.has_value() || key->expires_at_ms != 0) return std::nullopt;
+  if (!key.has_value() || key->expires_at_ms != 0) return std::nullopt;
+  // A key that was written before all nodes had data format 15 has no version of its own.
+  if (has_tag && key->version == 0) return std::nullopt;
   return FindNeedlessAbort(world.history().of(object), watch.operation(), exec.operation());
 }
 

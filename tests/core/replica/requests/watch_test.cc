@@ -38,8 +38,11 @@ class WatchingClient {
 };
 
 // Whether a transaction is done after these commands of other clients.
-bool IsDoneAfter(const std::string& watched, const std::vector<std::string>& others) {
+bool IsDoneAfter(const std::string& watched, const std::vector<std::string>& others,
+                 uint32_t data_format = storage::kDataFormat) {
   ServingReplica replica;
+  replica.data_format = data_format;
+  replica.AskAndExchange("XADD {t}stream 1-1 a b");
   replica.AskAndExchange("SET {t}text v");
   replica.AskAndExchange("RPUSH {t}list a b");
   WatchingClient client(&replica, watched);
@@ -61,9 +64,63 @@ TEST(Watching, ATransactionIsDoneOnlyIfTheKeysAreAsTheyWere) {
   EXPECT_FALSE(IsDoneAfter("{t}list", {"DEL {t}list", "RPUSH {t}list a b"}));
 }
 
+TEST(Watching, SeesAWriteThatWasUndoneAlsoDuringAnUpgrade) {
+  for (const uint32_t format : {model::kDataFormatOfKeyVersions - 1, storage::kDataFormat}) {
+    EXPECT_FALSE(IsDoneAfter("{t}text", {"SET {t}text w", "SET {t}text v"}, format));
+    EXPECT_FALSE(IsDoneAfter("{t}text", {"RENAME {t}text {t}x", "RENAME {t}x {t}text"}, format));
+    EXPECT_FALSE(
+        IsDoneAfter("{t}text", {"COPY {t}text {t}x", "COPY {t}x {t}text REPLACE"}, format));
+    EXPECT_FALSE(IsDoneAfter("{t}list", {"RPUSH {t}list c", "RPOP {t}list"}, format));
+    EXPECT_FALSE(IsDoneAfter("{t}none", {"SET {t}none v", "DEL {t}none"}, format));
+    EXPECT_FALSE(IsDoneAfter("{t}none", {"SADD {t}none v", "RENAME {t}none {t}x"}, format));
+  }
+}
+
+TEST(Watching, TellsTheRemovalOfItsKeyFromThoseOfManyOthers) {
+  std::vector<std::string> others;
+  for (int i = 0; i < 20; ++i) {
+    others.push_back("SET {t}" + std::to_string(i) + " v");
+    others.push_back("DEL {t}" + std::to_string(i));
+  }
+  for (const char* key : {"{t}text", "{t}list", "{t}stream", "{t}none", "t"})
+    EXPECT_TRUE(IsDoneAfter(key, others)) << key;
+  EXPECT_FALSE(IsDoneAfter("{t}0", others));
+  others.push_back("DEL {t}text {t}list {t}stream");
+  EXPECT_FALSE(IsDoneAfter("{t}0", others)) << "the object has lost its elements at the end";
+  std::ranges::rotate(others, others.end() - 1);
+  EXPECT_FALSE(IsDoneAfter("{t}0", others)) << "the object has had no elements";
+}
+
+TEST(Watching, SeesAWriteInTheEntryThatBeginsToRecordVersions) {
+  for (const bool written : {false, true}) {
+    ServingReplica replica;
+    replica.AskAndExchange("SET t v");
+    WatchingClient client(&replica, "t");
+    replica.Exchange();
+    if (written) replica.Ask("SET t v");
+    replica.AskAndExchange("SET {t}other v");
+    EXPECT_EQ(client.Exec(), !written);
+  }
+}
+
+TEST(Watching, IgnoresWritesToTheKeyThatIsNamedLikeTheTag) {
+  ServingReplica replica;
+  replica.AskAndExchange("INCR t");
+  WatchingClient client(&replica, "{t}none");
+  replica.Exchange();
+  replica.AskAndExchange("INCR t");
+  EXPECT_TRUE(client.Exec());
+}
+
 TEST(Watching, AKeyWithoutATagIsComparedByVersion) {
   EXPECT_TRUE(IsDoneAfter("t", {"GET t", "DEL t"}));
   EXPECT_FALSE(IsDoneAfter("t", {"SET t v", "DEL t"}));
+  ServingReplica replica;  // Here the key is the only one of its object.
+  WatchingClient client(&replica, "t");
+  replica.Exchange();
+  replica.AskAndExchange("SET t v");
+  replica.AskAndExchange("DEL t");
+  EXPECT_FALSE(client.Exec());
 }
 
 TEST(Watching, SeesWritesThatShareTheEntryOfTheTransaction) {

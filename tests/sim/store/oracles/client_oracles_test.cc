@@ -30,15 +30,18 @@ Operation AnsweredAt(int64_t second, std::vector<std::string> words, int64_t rep
 
 TEST(WatchIsolates, RejectsAnExecThatSeesAnotherValue) {
   const Operation watch = AnsweredAt(1, {"strlen", "k"}, 3, EntryId(5));
-  EXPECT_FALSE(FindMissedChange(watch, AnsweredAt(2, {"strlen", "k"}, 3, EntryId(6)), false));
-  EXPECT_TRUE(FindMissedChange(watch, AnsweredAt(2, {"strlen", "k"}, 4, EntryId(6)), true));
+  EXPECT_FALSE(FindMissedChange({}, watch, AnsweredAt(2, {"strlen", "k"}, 3, EntryId(6)), false));
+  EXPECT_TRUE(FindMissedChange({}, watch, AnsweredAt(2, {"strlen", "k"}, 4, EntryId(6)), true));
 }
 
-TEST(WatchIsolates, AllowsAnUndoneChangeOnlyForAKeyWithATag) {
+TEST(WatchIsolates, RejectsAnUndoneChangeButNoWriteToAnotherKey) {
   const Operation watch = AnsweredAt(1, {"strlen", "k"}, 3, EntryId(5));
   const Operation exec = AnsweredAt(2, {"strlen", "k"}, 3, EntryId(8));
-  EXPECT_FALSE(FindMissedChange(watch, exec, /*has_tag=*/true));
-  EXPECT_TRUE(FindMissedChange(watch, exec, /*has_tag=*/false));
+  for (const std::string key : {"k", "{k}other"}) {
+    const Operation write = AnsweredAt(1, {"incr", key}, 100, EntryId(6));
+    EXPECT_EQ(FindMissedChange({write}, watch, exec, /*has_tag=*/true).has_value(), key == "k");
+  }
+  EXPECT_TRUE(FindMissedChange({}, watch, exec, /*has_tag=*/false));
 }
 
 TEST(WatchIsolates, RejectsAnAbortThatNoWriteExplains) {
