@@ -81,7 +81,13 @@ bool ReadAnswers::IsUnchanged(std::string_view name, EntryId version, uint64_t r
 }
 
 void ReadAnswers::AnswerInFull(NodeId to, const ReadQuery& query) {
-  if (Object* object = objects_->Get(query.object)) objects_->sender.Answer(*object, to, query);
+  Object* const object = objects_->Get(query.object);
+  if (object == nullptr) return;
+  objects_->sender.Answer(*object, to, query);
+  // No timer runs for a pending value that was loaded from disk. An asker that is recovering its
+  // votes cannot settle the entry itself, and its clients would wait for anti-entropy.
+  if (object->log().HoldsPendingValue() && object->Idle() && !IsLinked<SettleTag>(*object))
+    objects_->pending.Watch(*object);
 }
 
 }  // namespace paxosstore

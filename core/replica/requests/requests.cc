@@ -81,7 +81,7 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
            [core, members](const std::string& object) {
              return HasMajority(*core->seam.network, *members, object);
            },
-           core->seam.waiting_order}),
+           core->seam.waiting_order, /*polls=*/true}),
       changes(core, objects),
       fairness(core, members, objects),
       answers(core),

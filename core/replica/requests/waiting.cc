@@ -26,6 +26,7 @@ constexpr int kLateAttemptsMax = 5;
 // Waiters are refused only after several failed checks, so a brief disconnect does not end them.
 constexpr Duration kCheckMajorityEvery = Milliseconds(500);
 constexpr int kFailedChecksMax = 2;
+constexpr int kChecksPerPoll = 2;
 
 // The element counts by source. Elements that are assigned to a waiter are subtracted.
 using Levels = std::map<std::string, model::SourceLevel>;
@@ -153,15 +154,29 @@ void Waiting::CheckMajoritiesLater() {
 void Waiting::CheckMajorities() {
   checks_majorities_ = false;
   std::set<std::string, std::less<>> cut_off;
+  std::vector<std::string> idle;
   for (auto& [object, crowd] : crowds_) {
     crowd.checks_failed = context_.has_majority(object) ? 0 : crowd.checks_failed + 1;
     DECISION_IF(crowd.checks_failed > 0, object,
                 "has found no quorum for its blocked requests {} times", crowd.checks_failed);
     if (crowd.checks_failed > kFailedChecksMax) cut_off.insert(object);
+    if (context_.polls && ++crowd.checks_since_read >= kChecksPerPoll) idle.push_back(object);
   }
   if (!cut_off.empty()) {
     Dismiss("this node cannot reach a quorum of the replicas",
             [&cut_off](std::string_view object) { return cut_off.contains(object); });
+  }
+  // A poll needs no result, because the replica calls OnChosen if the read makes it learn an entry.
+  for (const std::string& object : idle) {
+    const auto found = crowds_.find(object);
+    if (found == crowds_.end() || found->second.open > 0 || found->second.polling) continue;
+    if (PLANTED_BUG(kWaitersMissLostEntry)) continue;
+    found->second.polling = true;
+    found->second.checks_since_read = 0;
+    context_.submit({object, {model::CountKeysOf(object)}, {}},
+                    InTurn([this, object](const Result&) {
+                      if (WaitsFor(object)) crowds_.at(object).polling = false;
+                    }));
   }
   if (!crowds_.empty()) CheckMajoritiesLater();
 }
@@ -188,6 +203,7 @@ void Waiting::ServeAfter(Duration pause, const std::string& object) {
 void Waiting::Serve(const std::string& object) {
   Crowd& crowd = crowds_[object];
   crowd.changed = false;
+  crowd.checks_since_read = 0;
   ++crowd.open;
   std::set<std::string> sources;
   for (const WaiterPtr& waiter : crowd.waiters) {

@@ -4,8 +4,11 @@
 // A waiter stays at the node that serves its client, whether or not that node holds the object.
 // When the object has a new entry, one read finds out how many elements each key has, and that many
 // waiters try to pop one, in the order of their arrival. Elements that are due to earlier
-// waiters at other nodes are left to them for a short time (waiting_order.h). An idle waiter costs
-// nothing but its memory.
+// waiters at other nodes are left to them for a short time (waiting_order.h).
+//
+// A replica may miss all messages about an entry. So it reads each object that has idle waiters
+// from a quorum once a second, which makes it learn such entries. The cost of that read does not
+// depend on the number of waiters.
 //
 // Each waiter has a request id that the log records, so an attempt with an unknown outcome can be
 // retried and still takes at most one element.
@@ -48,6 +51,8 @@ class Waiting {
     std::function<bool(const std::string& object)> has_majority;
     // Knows the waiters at other nodes. If it is null, no element is left to them.
     WaitingOrder* order = nullptr;
+    // Whether to poll the objects of idle waiters. A Forwarder has a long poll of its own.
+    bool polls = false;
   };
   explicit Waiting(Context context) : context_(std::move(context)) {}
   ~Waiting() { *alive_ = false; }
@@ -138,6 +143,9 @@ class Waiting {
     // The number of consecutive periodic checks at which no majority of the object's replicas was
     // reachable.
     int checks_failed = 0;
+    // The number of periodic checks since the last read of the object began.
+    int checks_since_read = 0;
+    bool polling = false;
     // The waiter at another node to which an element is being left, and the timer that limits this.
     std::optional<WaitingOrder::Remote> yields_to;
     TimerId yield_timer;

@@ -30,6 +30,7 @@ constexpr Focus kFocuses[] = {
     {1, DrawThrottledRepairRun},
     {2, DrawReplacedMachineRun},
     {3, DrawSlowCopiesRun},
+    {2, DrawMissedWakeUpsRun},
     {2, DrawTransactionsRun, /*keeps_faults=*/true},
 };
 

@@ -31,6 +31,7 @@ void DrawInterruptedChangesRun(RandomStream& random, Scenario* scenario);
 // These functions change the scenario to stress one kind of request: blocking commands, reads of a
 // busy key, a write backlog, or large values. Defined in swarm_focus_requests.cc.
 void DrawWaitersRun(RandomStream& random, Scenario* scenario);
+void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario);
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawReadersRun(RandomStream& random, Scenario* scenario);
 void DrawBacklogRun(RandomStream& random, Scenario* scenario);

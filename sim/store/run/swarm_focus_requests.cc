@@ -24,6 +24,31 @@ void DrawWaitersRun(RandomStream& random, Scenario* scenario) {
     scenario->events.push_back({.at = at, .kind = faults::kIsolate, .node = node});
 }
 
+// Nodes are cut off briefly while blocked requests wait for rare writes. Anti-entropy is as slow as
+// in a store with many keys, so it does not make up for the lost messages.
+void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  scenario->world.shard = {.anti_entropy_every = Seconds(8)};
+  scenario->world.link = {};
+  scenario->world.disk.sync_latency = DiskOptions().sync_latency;
+  WorkloadSpec& workload = scenario->workload;
+  UseQueues(random, &workload);
+  workload.clients = 120;
+  workload.objects = 40;
+  workload.hot = {};
+  workload.think = Seconds(6);
+  workload.mix = {{"rpush", 1}, {"blpop", 30}};
+  Instant at = Instant() + Seconds(4);
+  for (uint32_t i = 0; i < 12; ++i) {
+    scenario->events.push_back({.at = at, .kind = faults::kIsolate, .node = NodeId(1 + i % 3)});
+    at = at + random.Between(Milliseconds(500), Seconds(2));
+    scenario->events.push_back({.at = at, .kind = faults::kUnblock, .node = NodeId()});
+    at = at + Seconds(3);
+  }
+  scenario->fault_time = at - Instant();
+  scenario->event_budget = 0;
+}
+
 // Transactions watch keys that share a tag, while other clients keep undoing each other's writes.
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
   scenario->workload = {.clients = 8,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <vector>
 
 #include "core/replica/requests/change_watch.h"
 #include "core/replica/requests/requests.h"
@@ -21,6 +22,29 @@ Duration WakeBound(const WorldOptions& options) {
   return options.shard.settle_after * 2 + ChangeWatch::kMost + LongestRoundTrip(options) * 64;
 }
 
+// Returns how long a waiter may take to wake up after its node has reached a majority again.
+Duration WakeBoundAfterFault(const WorldOptions& options) {
+  const Duration slower_resends = (options.shard.resend_after - ShardOptions().resend_after) * 16;
+  return std::max(WakeBound(options), Seconds(2) + std::max(slower_resends, Duration()) +
+                                          LongestRoundTrip(options) * 64);
+}
+
+// Returns the time from which `node` and a majority of the object's replicas are healthy. A replica
+// that has lost data needs all others to vote again, so after such a loss all have to be healthy.
+Instant MajorityHealthyFrom(World& world, NodeId node, const std::string& object) {
+  const auto healthy_from = [&](NodeId one) {
+    return world.health().HealthyFrom(one).value_or(Instant());
+  };
+  std::vector<Instant> times;
+  bool needs_all = false;
+  for (const NodeId holder : world.HoldersOf(object)) {
+    times.push_back(healthy_from(holder));
+    needs_all |= world.HostOf(holder, object).HasLostData();
+  }
+  std::ranges::sort(times);
+  return std::max(healthy_from(node), needs_all ? times.back() : times[times.size() / 2]);
+}
+
 }  // namespace
 
 CancelledWait::CancelledWait(const ClientSession* session, const Target& target)
@@ -37,6 +61,7 @@ CancelledWait::CancelledWait(const ClientSession* session, const Target& target)
   const bool is_long = !target_.is_pipelined && random.Below(2) == 0;
   timeout_ = random.Between(
       {}, is_long ? kLongTimeoutMax : Microseconds(int64_t{200} << random.Below(11)));
+  timeout_max_ = is_long ? kLongTimeoutMax : timeout_;
   with_error_ = random.Below(2) == 0;
   TickLater();
 }
@@ -67,12 +92,25 @@ void CancelledWait::Tick(Duration step) {
   isolated_for_ = heard == heard_ ? isolated_for_ + std::min(step, clock - ticked_at_) : Duration();
   heard_ = heard;
   ticked_at_ = clock;
+  NoteRefusals();
+  // A wait is judged by its answer. If its node is cut off, it is cancelled just after the node has
+  // had to catch up, because later requests for the object would hide that it has not.
+  World& world = session_->world();
+  if (world.health().Among({target_.node}, world.now()) == NodeFault::kCutOff)
+    timeout_ =
+        std::min(timeout_max_, waited_ + WakeBoundAfterFault(world.options()) + kWaitTick * 2);
   if (waited_ < timeout_ && !session_->answers_expected && !session_->stopped) return TickLater();
   Router* const router = host().router();
   const std::string& object = session_->NameOf(target_.handle.object);
   if (router != nullptr && router->StopWaiting(object, target_.waiter, with_error_)) {
     cancelled_at_ = session_->world().now();
   }
+}
+
+// An overloaded replica may refuse the reads of a waiter, which then has to try again.
+void CancelledWait::NoteRefusals() {
+  const uint64_t refused = session_->world().stats().refused;
+  if (std::exchange(refused_before_, refused) != refused) refused_at_ = session_->world().now();
 }
 
 bool CancelledWait::IsCancellation(const Result& result) const {
@@ -114,8 +152,9 @@ void CancelledWait::OnReply(const Result& result) {
     fail("has received nothing from any other node for " + ToString(isolated_for_) +
          ", but keeps a waiter");
   }
-  if (!IsFaultFreeSince(world, arrived_at_) || world.stats().refused != refused_before_) return;
-  if (result.outcome == Outcome::kRefused && result.reason == kGivenAway) {
+  NoteRefusals();
+  const bool is_calm = IsFaultFreeSince(world, arrived_at_) && !refused_at_.has_value();
+  if (is_calm && result.outcome == Outcome::kRefused && result.reason == kGivenAway) {
     fail("has refused a waiter because its key moves");
   }
   const std::string& object = session_->NameOf(target_.handle.object);
@@ -124,9 +163,16 @@ void CancelledWait::OnReply(const Result& result) {
   const bool took = !IsCancellation(result) &&
                     result.replies.at(0).kind != model::Reply::Kind::kNullArray &&
                     waiter.commands[0].MayWrite();
-  const EndedWait wait{arrived_at_, world.now(), result.version, took};
-  if (const Operation* missed = FindOverslept(world.history().of(target_.handle.object), wait,
-                                              WakeBound(world.options()))) {
+  // Links that keep losing messages allow no bound.
+  if (world.options().link.loss.numerator != 0 || !world.majority_undamaged()) return;
+  const Instant from = is_calm ? arrived_at_
+                               : std::max(refused_at_.value_or(arrived_at_),
+                                          MajorityHealthyFrom(world, target_.node, object));
+  const Duration bound =
+      is_calm ? WakeBound(world.options()) : WakeBoundAfterFault(world.options());
+  const EndedWait wait{from, world.now(), result.version, took};
+  if (const Operation* missed =
+          FindOverslept(world.history().of(target_.handle.object), wait, bound)) {
     fail("has let a waiter sleep for " + ToString(world.now() - missed->ended_at) + " after " +
          ToString(*missed));
   }

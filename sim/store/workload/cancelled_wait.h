@@ -33,7 +33,7 @@ class CancelledWait {
 
   // Returns the timeout after which the request is cancelled at the latest. Pauses of the node do
   // not count.
-  Duration timeout() const { return timeout_; }
+  Duration timeout() const { return timeout_max_; }
   // Called when the node answers the request. Stops the timer, and fails the run if the node kept
   // the request waiting for too long or wrongly refused it.
   void OnReply(const Result& result);
@@ -45,6 +45,7 @@ class CancelledWait {
   ReplicaHost& host() const;
   // Returns the number of messages that the request's node has received from other nodes.
   uint64_t CountHeard() const;
+  void NoteRefusals();
   void TickLater();
   void Tick(Duration step);
   // Returns how long a node that receives no messages may keep the request waiting before it must
@@ -54,10 +55,12 @@ class CancelledWait {
   const ClientSession* const session_;
   const Target target_;
   const Instant arrived_at_;
-  // The total number of requests that the nodes had refused when this request arrived.
-  const uint64_t refused_before_;
+  // The total number of requests that the nodes had refused at the last tick.
+  uint64_t refused_before_;
+  // When that number was last seen to grow.
+  std::optional<Instant> refused_at_;
   const ConfigurationId configuration_;
-  Duration timeout_;
+  Duration timeout_, timeout_max_;
   bool with_error_ = false;
   Duration waited_;
   TimerId tick_;

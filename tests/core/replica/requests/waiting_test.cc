@@ -153,13 +153,21 @@ TEST(Waiting, MoreWaitersThanAnObjectRemembersAreServedWithoutAPause) {
   EXPECT_EQ(replica.waited.back(), "[\"l\", \"d\"]");
 }
 
-TEST(Waiting, AnIdleWaiterSendsNothing) {
+TEST(Waiting, IdleWaitersShareOneReadASecond) {
   PatientReplica replica;
-  replica.Wait("BLPOP l 0", 1);
+  for (uint64_t waiter = 1; waiter <= 3; ++waiter) replica.Wait("BLPOP l 0", waiter);
+  const uint64_t reads = replica.core.stats.quick_reads;
   replica.network.TakeAll();
   replica.Run(Milliseconds(500));
   EXPECT_TRUE(replica.network.Take<ReadQuery>().empty());
   EXPECT_TRUE(replica.network.Take<PaxosMessage>().empty());
+  for (uint64_t second = 1; second <= 3; ++second) {
+    replica.HearHealthyOthers();
+    replica.Run(Milliseconds(500));
+    replica.Settle();
+    replica.Run(Milliseconds(500));
+    EXPECT_EQ(replica.core.stats.quick_reads - reads, second);
+  }
 }
 
 // Otherwise MULTI, LPUSH, DEL, EXEC would wake somebody for nothing.
