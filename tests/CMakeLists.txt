@@ -12,3 +12,4 @@ add_subdirectory(applications)
 add_subdirectory(fuzz)
 add_subdirectory(seam)
 add_subdirectory(scenarios)
+add_subdirectory(nightly)  # This one must be last.

@@ -10,13 +10,14 @@
 #include <string>
 
 #include "tests/fuzz/target.h"
+#include "tests/nightly/nightly.h"
 
 namespace {
 
 using paxosstore::fuzz::Target;
 using paxosstore::fuzz::Targets;
 
-constexpr int kInputs = 20'000;
+const uint32_t kInputs = paxosstore::ShortOrNightly(4'000, 20'000);
 constexpr size_t kPieceMax = 24;
 
 void Give(Target target, const std::string& input) {
@@ -59,7 +60,7 @@ int main(int argc, char** argv) {
       std::printf("%s\n", name.c_str());
       std::fflush(stdout);  // whoever fails has been named
       Inputs inputs;
-      for (int i = 0; i < kInputs; ++i) Give(target, inputs.Next());
+      for (uint32_t i = 0; i < kInputs; ++i) Give(target, inputs.Next());
     }
     return 0;
   }
@@ -69,7 +70,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   Inputs inputs;
-  for (int i = 0; argc == 2 && i < kInputs; ++i) Give(target->second, inputs.Next());
+  for (uint32_t i = 0; argc == 2 && i < kInputs; ++i) Give(target->second, inputs.Next());
   for (int i = 2; i < argc; ++i) {
     std::ifstream file(argv[i], std::ios::binary);
     if (!file) {

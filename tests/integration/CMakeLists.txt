@@ -68,9 +68,12 @@ add_dependencies(tests_integration paxosstore-load)
 python_test(load_generator_test 120 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosstore-load>)
 python_test(tls_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(secret_test 120 $<TARGET_FILE:paxosstored>)
-python_test(large_values_test 120 $<TARGET_FILE:paxosstored>)
+python_test(large_values_test 120 $<TARGET_FILE:paxosstored> LargeValues)
 # It counts what a node sends in the time that two others need for a value: beside other tests they need much longer.
-set_tests_properties(large_values_test PROPERTIES RUN_SERIAL TRUE)
+add_test(NAME large_resends_test
+  COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/large_values_test.py" $<TARGET_FILE:paxosstored> Resends)
+set_tests_properties(large_resends_test PROPERTIES LABELS "e2e;integration" TIMEOUT ${SECONDS_120} RUN_SERIAL TRUE
+  ENVIRONMENT PAXOSSTORE_SLOWNESS=${PAXOSSTORE_SLOWNESS})
 python_test(upgrade_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(full_disk_test 180 $<TARGET_FILE:paxosstored>)
 python_test(wrong_folders_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)

@@ -18,6 +18,7 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
+from nightly import only_nightly  # noqa: E402
 from timeouts import TIMEOUT, SLOWNESS  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
@@ -118,9 +119,11 @@ class FullDisk(Nodes):
     def test_bitcask(self):
         self.check("bitcask")
 
+    @only_nightly
     def test_main_delta(self):
         self.check("main_delta")
 
+    @only_nightly
     def test_lsm(self):
         self.check("lsm")
 
@@ -183,9 +186,11 @@ class DeletedThird(Nodes):
     def test_bitcask(self):
         self.check_hashes("bitcask")
 
+    @only_nightly
     def test_main_delta(self):
         self.check_hashes("main_delta")
 
+    @only_nightly
     def test_lsm(self):
         self.check_hashes("lsm")
 

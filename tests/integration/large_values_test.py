@@ -27,7 +27,7 @@ VALUE_BYTES = 300_000
 VALUES = 2 * RESIDENT_MAX // VALUE_BYTES
 
 
-class LargeValues(unittest.TestCase):
+class ThreeNodes(unittest.TestCase):
     binary = None
 
     def start(self, consensus):
@@ -43,6 +43,20 @@ class LargeValues(unittest.TestCase):
         self.nodes.start(1, 2, 3)
         self.nodes.ask(1, ("SET", "k", "v"))
 
+
+class Resends(ThreeNodes):
+    def bytes_sent(self):
+        return int(re.search(r"peer_bytes_sent:(\d+)", self.nodes.ask(1, ("INFO",))[0])[1])
+
+    def test_a_value_is_not_sent_again_while_it_is_being_written(self):
+        self.start('resend_after: "5ms"')
+        for _ in range(5):
+            before = self.bytes_sent()
+            self.nodes.ask(1, ("SET", "k", "x" * (10 * MIB)))
+            self.assertLess(self.bytes_sent() - before, 2.5 * 10 * MIB, "two other nodes need it")
+
+
+class LargeValues(ThreeNodes):
     def memory(self, number):
         with open(f"/proc/{self.nodes.running[number].pid}/status", encoding="utf-8") as status:
             return int(re.search(r"VmRSS:\s+(\d+) kB", status.read())[1]) << 10
@@ -56,16 +70,6 @@ class LargeValues(unittest.TestCase):
             if i % 50 == 0 or i + 1 == VALUES:
                 taken = [self.memory(number) - before[number - 1] for number in (1, 2, 3)]
                 self.assertLess(max(taken), 1.2 * RESIDENT_MAX, f"after {i + 1} values: {taken}")
-
-    def bytes_sent(self):
-        return int(re.search(r"peer_bytes_sent:(\d+)", self.nodes.ask(1, ("INFO",))[0])[1])
-
-    def test_a_value_is_not_sent_again_while_it_is_being_written(self):
-        self.start('resend_after: "5ms"')
-        for _ in range(5):
-            before = self.bytes_sent()
-            self.nodes.ask(1, ("SET", "k", "x" * (10 * MIB)))
-            self.assertLess(self.bytes_sent() - before, 2.5 * 10 * MIB, "two other nodes need it")
 
     def test_a_hash_with_the_longest_values_is_copied(self):
         self.start('resend_after: "5ms"')
@@ -111,5 +115,5 @@ class LargeValues(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    LargeValues.binary = os.path.abspath(sys.argv.pop(1))
+    ThreeNodes.binary = os.path.abspath(sys.argv.pop(1))
     unittest.main()

@@ -16,8 +16,9 @@ import unittest
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, HERE)
+sys.path.insert(0, os.path.dirname(HERE))
 
+from nightly import only_nightly  # noqa: E402
 from timeouts import TIMEOUT, REQUESTS, SLOWNESS  # noqa: E402
 
 PAXSIM = PAXOSSTORED = None
@@ -97,12 +98,14 @@ class RealRun(unittest.TestCase):
         self.assertIn("not done: transactions, pipelines", said)
         self.assertTrue(os.path.exists(os.path.join(kept, "node-3", "node.log")), said)
 
+    @only_nightly
     def test_nodes_that_lost_their_disks_in_turn_are_compared(self):
         code, said = self.run_real(two_disks_lost(seconds_apart=15 * SLOWNESS))
         self.assertEqual(code, 0, said)
         self.assertRegex(said, r"wipe disk +2 ")
         self.assertRegex(said, r"; [1-9]\d* reads of all keys")
 
+    @only_nightly
     def test_silence_that_the_scenario_allows_is_said(self):
         code, said = self.run_real(two_disks_lost(seconds_apart=0) + 'may_fail: "progress after healing"')
         self.assertEqual(code, 0, said)

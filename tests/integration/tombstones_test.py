@@ -15,10 +15,11 @@ import unittest
 
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path[:0] = [TESTS, os.path.join(os.path.dirname(TESTS), "tools")]
+from nightly import NIGHTLY  # noqa: E402
 from timeouts import SLOWNESS, TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
-ROUNDS = 4
+ROUNDS = 4 if NIGHTLY else 2
 SLOTS = 16384
 # With a sanitizer, the nodes need seconds to answer a thousand proposals. With the default timers they
 # would do little but resend (docs/OPERATIONS.md, "Overload").
@@ -26,7 +27,7 @@ TIMERS = f'tombstone_lifetime: "{SLOWNESS}s" resend_after: "{60 * SLOWNESS}ms" s
 
 
 class Tombstones(unittest.TestCase):
-    binary, keys, slots = None, 8000, 128
+    binary, keys, slots = None, 2000 * ROUNDS, 128
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory(prefix="tombstones-")

@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "tests/nightly/nightly.h"
+
 namespace paxosstore::net {
 namespace {
 
@@ -180,7 +182,7 @@ class World {
 };
 
 TEST(Bootstrap, NodesOfOneClusterNeverRefuseEachOther) {
-  constexpr uint64_t kSeeds = 20'000;
+  const uint64_t kSeeds = ShortOrNightly(2000, 20'000);
   uint64_t complete = 0;
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {
     World world(seed);

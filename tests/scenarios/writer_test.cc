@@ -8,6 +8,7 @@
 #include "scenarios/loader.h"
 #include "sim/store/run/run.h"
 #include "sim/store/run/store_purposes.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -100,7 +101,7 @@ TEST(Writer, ARunWrittenOutRunsTheSame) {
   const absl::StatusOr<sim::Scenario> everything =
       LoadScenario(PAXOSSTORE_SCENARIOS_DIR "/everything.textproto");
   ASSERT_TRUE(everything.ok());
-  for (uint64_t seed = 1; seed <= 4; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(2, 4); ++seed) {
     sim::RunOptions options;
     options.tape = true;
     const sim::RunReport report = sim::RunScenario(*everything, seed, options);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/kernel/sim_random.h"
+#include "tests/nightly/nightly.h"
 #include "tests/storage/model_run.h"
 #include "tests/storage/random_commands.h"
 
@@ -44,7 +45,7 @@ TEST_P(SeededRun, StaysTrueThroughHundredsOfRestarts) {
                                  << run.restarts() << " restarts";
   }
 }
-INSTANTIATE_TEST_SUITE_P(Seeds, SeededRun, testing::Range(0u, 20u));
+INSTANTIATE_TEST_SUITE_P(Seeds, SeededRun, testing::Range(0u, ShortOrNightly(2, 20)));
 
 }  // namespace
 }  // namespace paxosstore::storage

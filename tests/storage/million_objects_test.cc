@@ -3,22 +3,23 @@
 
 #include <string>
 
+#include "tests/nightly/nightly.h"
 #include "tests/storage/machine.h"
 
 namespace paxosstore::storage {
 namespace {
 
-constexpr uint64_t kMillion = 1'000'000;
+const uint64_t kManyObjects = ShortOrNightly(100'000, 1'000'000);
 
 // Not in the order of names.
-std::string Name(uint64_t i) { return "key:" + std::to_string(i * 7919 % kMillion); }
+std::string Name(uint64_t i) { return "key:" + std::to_string(i * 7919 % kManyObjects); }
 
 TEST(MillionObjects, AreThereAfterARestart) {
   StoreOptions options;
   options.segment_bytes = 16 << 20;
   Machine machine(1, options);
   ASSERT_TRUE(machine.Open().ok());
-  for (uint64_t i = 0; i < kMillion; ++i) {
+  for (uint64_t i = 0; i < kManyObjects; ++i) {
     EntryRecord record = Accept(Name(i), 1, {1, NodeId(1)}, MakeValue(i, std::to_string(i)));
     if (i % 4 == 0) record = Chosen(Name(i), i % 9 + 1, record.value);
     machine.store().Write(record, Done());
@@ -28,9 +29,9 @@ TEST(MillionObjects, AreThereAfterARestart) {
   machine.Crash();
   ASSERT_TRUE(machine.Open().ok());
   EntryStore& store = machine.store();
-  EXPECT_EQ(store.counts().objects, kMillion);
-  EXPECT_EQ(store.counts().live_keys, kMillion / 4);
-  for (uint64_t i = 0; i < kMillion; i += 101) {
+  EXPECT_EQ(store.counts().objects, kManyObjects);
+  EXPECT_EQ(store.counts().live_keys, kManyObjects / 4);
+  for (uint64_t i = 0; i < kManyObjects; i += 101) {
     const LogState log = *store.Load(Name(i));
     const ValuePtr& value = i % 4 == 0 ? log.chosen_value : log.pending.value;
     ASSERT_NE(value, nullptr) << Name(i);
@@ -46,7 +47,7 @@ TEST(MillionObjects, AreThereAfterARestart) {
       ++visited;
     });
   }
-  EXPECT_EQ(visited, kMillion);
+  EXPECT_EQ(visited, kManyObjects);
 }
 
 }  // namespace

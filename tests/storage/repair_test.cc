@@ -4,6 +4,7 @@
 #include <random>
 
 #include "storage/log/slot.h"
+#include "tests/nightly/nightly.h"
 #include "tests/storage/machine.h"
 
 namespace paxosstore::storage {
@@ -64,7 +65,7 @@ class Decay {
 
 // Seed 3162168 of members_under_everything was one such case: two files with one segment number.
 TEST(Repair, ALogOpensAndKeepsNewRecordsWhateverBecameOfItsFiles) {
-  for (uint64_t seed = 1; seed <= 500; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(100, 500); ++seed) {
     Machine machine(seed, Repairing());
     Decay decay(&machine, seed);
     uint64_t entry = 0;

@@ -9,7 +9,6 @@ paxosstore_script_test(tools_scripts_test Python3::Interpreter "${CMAKE_CURRENT_
 paxosstore_script_test(tools_cluster_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.py")
 paxosstore_script_test(documented_commands_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/documented_commands_test.py"
   $<TARGET_FILE:paxsim>)
-# Its exhaustive explorations take 100 s on two slow cores.
 set_tests_properties(documented_commands_test PROPERTIES PROCESSORS 2 TIMEOUT ${SECONDS_300})
 add_dependencies(tests_tools paxsim)
 paxosstore_test(tools_command_line_test SOURCES command_line_test.cc LIBRARIES tools_command_line LABELS unit)

@@ -20,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 sys.dont_write_bytecode = True
 sys.path[:0] = ["tools", "tests", os.path.dirname(os.path.abspath(__file__))]
 
+from nightly import NIGHTLY  # noqa: E402
 from ports import free_port  # noqa: E402
 from shown_commands import PROGRAM, abridged, all_sessions, documents, rewrite  # noqa: E402
 
@@ -30,6 +31,8 @@ OF_OTHERS = {"systemctl"}  # may be shown, and is not looked into
 SMALLER = ((r"--seeds \d+", "--seeds 3"), (r"--time \w+", "--time 1s"), (r"(paxsim campaign(?!.* --(?:seeds|time)).*)", r"\1 --seeds 3"),
            (r"(paxsim explore)$", r"\1 --writers 1"),
            (r"(--gtest_filter=\S+)", r"\1 --gtest_list_tests | grep -q ."))
+if not NIGHTLY:  # An exploration that stops early exits with 3.
+    SMALLER += ((r"^(paxsim explore(?!.*(?:--bug|--states-max|\|)).*)", r"\1 --states-max 5000 || [ $? = 3 ]"),)
 # What is run though no transcript shows it. `paxsim bugs` takes minutes and has its own tests.
 RUN = re.compile(r"paxsim (?!bugs)\w+ [^-]|paxsim (campaign|explore)\b|.*--gtest_filter")
 # A word in capitals stands for something else, but for files that are there (see `give_files`) or come to be.
@@ -145,6 +148,9 @@ class Documents(unittest.TestCase):
 
     def test_commands_do_what_they_show(self):
         different = in_pieces({str(session.steps): session for session in joined(all_sessions(), "docs/DEBUGGING.md")}.values())
+        if not NIGHTLY and "REWRITE_GOLDEN" not in os.environ:
+            # This guide shrinks and explains a large failure. paxsim_debugging_test runs the same commands on a small one.
+            different = [session for session in different if session.document != "docs/DEBUGGING.md"]
         with ThreadPoolExecutor(os.cpu_count()) as threads:
             for session, wrong in zip(different, threads.map(run_session, different)):
                 for command, what, old, new in wrong:

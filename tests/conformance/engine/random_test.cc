@@ -8,6 +8,7 @@
 
 #include "tests/conformance/engine/copy_run.h"
 #include "tests/conformance/engine/engine_run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore {
 namespace {
@@ -33,19 +34,19 @@ TEST_P(EngineSeededRun, StaysTrueThroughManyRestarts) {
     ASSERT_EQ(RunEngine(FixtureUnderTest(), seed, 800), "") << "seed " << seed;
   }
 }
-INSTANTIATE_TEST_SUITE_P(Seeds, EngineSeededRun, testing::Range(0u, 10u));
+INSTANTIATE_TEST_SUITE_P(Seeds, EngineSeededRun, testing::Range(0u, ShortOrNightly(1, 10)));
 
 TEST(EngineCopy, AnObjectCopiedWhileItChangesIsThatOfItsLastVersion) {
   uint64_t copies = 0;
   uint64_t beginnings = 0;
-  for (uint64_t seed = 0; seed < 40; ++seed) {
+  for (uint64_t seed = 0; seed < ShortOrNightly(15, 40); ++seed) {
     CopyRun run(FixtureUnderTest(), seed);
     for (int step = 0; step < 400 && run.failure().empty(); ++step) run.Do();
     ASSERT_EQ(run.failure(), "") << "seed " << seed;
     copies += run.copies();
     beginnings += run.beginnings();
   }
-  EXPECT_GT(copies, 60u) << "after beginning " << beginnings << " times again";
+  EXPECT_GT(copies, ShortOrNightly(5, 60)) << "after beginning " << beginnings << " times again";
 }
 
 }  // namespace

@@ -10,11 +10,12 @@
 #include <vector>
 
 #include "rapidcheck/gtest.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr uint64_t kSeeds = 30'000;
+const uint64_t kSeeds = ShortOrNightly(3000, 30'000);
 
 // The seeds to run: as the environment says, else the first kSeeds.
 std::pair<uint64_t, uint64_t> SeedRange() {

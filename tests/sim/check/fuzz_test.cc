@@ -10,6 +10,7 @@
 #include <string>
 
 #include "sim/check/register_evidence.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/check/drawn_history.h"
 #include "tests/sim/check/opinions.h"
 #include "tests/sim/check/permutation_oracle.h"
@@ -17,7 +18,7 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint64_t kHistories = 50'000;
+const uint64_t kHistories = ShortOrNightly(10'000, 50'000);
 constexpr HistorySize kLittle{2, 8, 8, 8};
 
 uint64_t FromEnvironment(const char* name, uint64_t otherwise) {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "sim/check/register_check.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/check/certain_mutations.h"
 #include "tests/sim/check/drawn_history.h"
 #include "tests/sim/check/opinions.h"
@@ -25,7 +26,7 @@ DrawnHistory DrawMedium(uint64_t seed, HistoryKind* kind) {
 }
 
 TEST(MediumHistories, WhatHappenedIsAccepted) {
-  constexpr uint64_t kHistories = 3'000;
+  const uint64_t kHistories = ShortOrNightly(600, 3'000);
   uint64_t accepted = 0;
   for (uint64_t seed = 1; seed <= kHistories; ++seed) {
     HistoryKind kind;
@@ -42,7 +43,7 @@ TEST(MediumHistories, WhatHappenedIsAccepted) {
 }
 
 TEST(MediumHistories, TheLayersAgreeOnWhatWasChanged) {
-  constexpr uint64_t kHistories = 6'000;
+  const uint64_t kHistories = ShortOrNightly(1200, 6'000);
   std::map<std::pair<Verdict, Verdict>, uint64_t> verdicts;  // of monitor and search
   std::map<Verdict, uint64_t> narrowly;
   for (uint64_t seed = 1; seed <= kHistories; ++seed) {
@@ -108,7 +109,7 @@ TEST(MediumHistories, WhatIsCertainlyWrongIsRefused) {
 
 TEST(BigHistories, WhatHappenedIsAcceptedAndWhatIsCertainlyWrongIsRefused) {
   Counts counts;
-  for (uint64_t seed = 1; seed <= 12; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(4, 12); ++seed) {
     RandomStream random(SubSeed(seed, "big history"), nullptr);
     HistoryKind kind{.unique = true, .unanswered = seed % 2 == 0, .cas = seed % 2 != 0};
     DrawnHistory history =
@@ -119,7 +120,7 @@ TEST(BigHistories, WhatHappenedIsAcceptedAndWhatIsCertainlyWrongIsRefused) {
                            "seed " + std::to_string(seed), counts);
     if (HasFatalFailure()) return;
   }
-  ExpectEach(counts, 5);
+  ExpectEach(counts, ShortOrNightly(1, 5));
 }
 
 // The histories of other makers: unique and repeated values, up to 13 unanswered operations.

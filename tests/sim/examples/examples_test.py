@@ -17,8 +17,9 @@ import unittest
 import xml.etree.ElementTree as xml
 
 sys.dont_write_bytecode = True
-sys.path[:0] = ["tests/tools"]
+sys.path[:0] = ["tests", "tests/tools"]
 
+from nightly import NIGHTLY, only_nightly  # noqa: E402
 from shown_commands import abridged, rewrite, sessions_of  # noqa: E402
 
 TUTORIAL = "sim/examples/tutorial/README.md"
@@ -67,6 +68,7 @@ class Library(unittest.TestCase):
         self.assertIn("paxosstore::sim::Simulation::Crash", symbols)
         self.assertEqual(re.findall(r"\b(?:paxosstore::(?:model|storage|Shard|Router|Ballot|sim::World)|google::protobuf)\b", symbols), [])
 
+    @only_nightly
     def test_the_properties_of_the_guide_build_against_it(self):
         os.mkdir(f"{TOP}/properties")
         with open(f"{TOP}/properties/guide.cc", "w", encoding="utf-8") as file:
@@ -122,7 +124,7 @@ class Tutorial(unittest.TestCase):
         self.assertIn("linearizability", read(f"{TOP}/tutorial/run.html"))
 
     def test_the_last_step_passes(self):
-        run("./tutorial --gtest_filter=Tutorial.Step3", "tutorial")
+        run(f"PAXSIM_SEEDS={1000 if NIGHTLY else 100} ./tutorial --gtest_filter=Tutorial.Step3", "tutorial")
 
     def test_shards_of_a_campaign_merge_into_one_report(self):
         for shard in (1, 2):
@@ -138,14 +140,20 @@ class OtherPeoplesCode(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        build("source", "examples", " ".join(FOREIGN))
+        build("source", "examples", " ".join(FOREIGN) if NIGHTLY else "leveldb")
 
+    def test_a_library_runs_on_the_simulated_disk(self):
+        self.assertIn("PASSED  ] 1 test", run("PAXSIM_SEEDS=3 bin/leveldb --gtest_filter=LevelDb.KeepsSyncWritesOnExt4", "examples"))
+
+    @only_nightly
     def test_leveldb(self):
         run("bin/leveldb", "examples")
 
+    @only_nightly
     def test_sqlite(self):
         run("bin/sqlite", "examples")
 
+    @only_nightly
     def test_libraft_and_its_lost_write_shrunk_and_drawn(self):
         test, seed = re.search(r"replay: \S+ run (\S+Replaced) --seed (\d+)", run("bin/libraft", "examples")).groups()
         run(f"bin/libraft shrink {test} --seed {seed} --out lost.failure.json", "examples")

@@ -6,6 +6,7 @@
 #include "core/base/check.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/subject/store_case.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -74,11 +75,13 @@ TEST_F(ShrinkTest, TypicalBugsShrinkToAHandful) {
     EXPECT_LE(ScenarioOf(result.smallest).workload.script.size(), 5u) << InfoOf(bug).name;
     EXPECT_EQ(result.smallest.failure.oracle, failing.failure.oracle);
     EXPECT_EQ(Rerun(result.smallest).trace_hash, result.smallest.trace_hash);
+    if (!IsNightly()) break;
   }
 }
 
 // The boundary that the run probed by chance moves with every event that is left out.
 TEST_F(ShrinkTest, WhatTheProbeFoundShrinksLikeTheRest) {
+  if (!IsNightly()) GTEST_SKIP() << "nightly";
   Scenario scenario = Crashes();
   scenario.probe = {100, 8};
   // In some seeds a real crash finds the bug before a probe does.
@@ -92,6 +95,7 @@ TEST_F(ShrinkTest, WhatTheProbeFoundShrinksLikeTheRest) {
 
 // Without repair a lost disk may break promises: that would be another failure.
 TEST_F(ShrinkTest, ReplicasThatRepairThemselvesStillDo) {
+  if (!IsNightly()) GTEST_SKIP() << "nightly";
   Scenario scenario = Crashes();
   scenario.world.store.repair = true;
   scenario.faults.wipes.every = Seconds(1);

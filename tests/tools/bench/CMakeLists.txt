@@ -10,8 +10,10 @@ file(STRINGS /proc/cpuinfo has_avx2 REGEX " avx2 " LIMIT_COUNT 1)
 if(has_avx2 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12\\."
     AND CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND CMAKE_UNITY_BUILD AND PAXOSSTORE_JEMALLOC
     AND NOT CMAKE_CXX_FLAGS AND NOT PAXOSSTORE_PROFILE AND NOT PAXOSSTORE_COVERAGE)
-  add_test(NAME tools_bench_instructions_test
-    COMMAND Python3::Interpreter "${CMAKE_SOURCE_DIR}/tools/bench/instructions" --check --bin $<TARGET_FILE_DIR:paxosstored>)
-  set_tests_properties(tools_bench_instructions_test PROPERTIES LABELS "e2e;tools" PROCESSORS 2 TIMEOUT ${SECONDS_900})
+  set(check Python3::Interpreter "${CMAKE_SOURCE_DIR}/tools/bench/instructions" --check --bin $<TARGET_FILE_DIR:paxosstored>)
+  add_test(NAME tools_bench_instructions_test COMMAND ${check} --jobs 1 set get hset)
+  set_tests_properties(tools_bench_instructions_test PROPERTIES LABELS "e2e;tools" TIMEOUT ${SECONDS_300})
+  add_test(NAME tools_bench_instructions_nightly CONFIGURATIONS Nightly COMMAND ${check})
+  set_tests_properties(tools_bench_instructions_nightly PROPERTIES LABELS "nightly;tools" PROCESSORS 2 TIMEOUT ${SECONDS_900})
   add_dependencies(tests_tools paxosstored)
 endif()

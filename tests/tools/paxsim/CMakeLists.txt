@@ -5,9 +5,9 @@ add_test(NAME paxsim_cli_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/cli_test.sh" 
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_cli_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
 
-# A small campaign over all built-in scenarios finds nothing.
-add_test(NAME paxsim_campaign_test COMMAND paxsim campaign scenarios --seeds 100 WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-set_tests_properties(paxsim_campaign_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
+add_test(NAME paxsim_campaign_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/stock_campaign_test.sh" $<TARGET_FILE:paxsim>
+  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+set_tests_properties(paxsim_campaign_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_900})
 
 # Killed and resumed, in shards, interrupted, red, with canaries.
 add_test(NAME paxsim_campaigns_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/campaign/campaign_test.sh" $<TARGET_FILE:paxsim>
@@ -18,11 +18,6 @@ set_tests_properties(paxsim_campaigns_test PROPERTIES LABELS scenario TIMEOUT ${
 add_test(NAME paxsim_trace_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/trace_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_trace_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
-
-# The seeds in sim/store/bugs/table.json still find their bugs. If a change has moved them, the first 100 seeds must
-# find about as many bugs as they did when the table was measured.
-add_test(NAME paxsim_bugs_test COMMAND paxsim bugs --verify --seeds 100 WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-set_tests_properties(paxsim_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_900})
 
 # Directed scenarios must find certain planted bugs, among them some that the stock campaign misses.
 add_test(NAME paxsim_scenario_bugs_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/scenario_bugs_test.py" $<TARGET_FILE:paxsim>

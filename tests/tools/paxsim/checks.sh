@@ -6,6 +6,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 failed=0
 
+# short_or_nightly SHORT NIGHTLY: prints one of the two; see tests/README.md.
+short_or_nightly() { if [ -v PAXOSSTORE_NIGHTLY ]; then echo "$2"; else echo "$1"; fi; }
+
 report() { # NAME GOOD WHAT: GOOD is 0 or not; the output is shown if it is not
   if [ "$2" = 0 ]; then
     echo "ok: $1"

@@ -124,7 +124,7 @@ grep -q 'workload {' "$work/drawn.textproto" && "$paxsim" run "$work/drawn.textp
   echo "ok: TheDrawOfASeedIsTold" || { echo "FAILED: the draw of a seed"; failed=1; }
 
 # Plain means the node's own object files; the others have planted bugs and the rest compiled in, and switched off.
-one=$("$paxsim" campaign scenarios --plain --seeds 31 --first-seed 50 | grep 'hash of all')
-two=$("$paxsim" campaign scenarios --buggify 0 --seeds 31 --first-seed 50 | grep 'hash of all')
+one=$("$paxsim" campaign scenarios --plain --seeds "$(short_or_nightly 5 31)" --first-seed 50 | grep 'hash of all')
+two=$("$paxsim" campaign scenarios --buggify 0 --seeds "$(short_or_nightly 5 31)" --first-seed 50 | grep 'hash of all')
 [ -n "$one" ] && [ "$one" = "$two" ] && echo "ok: BothBuildsGiveTheSameHashes ($one)" || { echo "FAILED: $one / $two"; failed=1; }
 exit $failed

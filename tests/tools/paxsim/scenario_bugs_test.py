@@ -5,10 +5,16 @@ Each planted bug of CASES must make its scenario fail, and the same seed must pa
 The stock campaign needs hundreds of seeds for some of these bugs, more than its own test tries.
 
 The seed that last found a bug is tried first. If a change of the code has given it
-another schedule, the first seeds of the scenario are searched. Runs from the source root.
+another schedule, the first seeds of the scenario are searched. That takes minutes for a rare
+bug, so the short form tries only the bugs that seed 1 has found. Runs from the source root.
 """
 import subprocess
 import sys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, "tests")
+
+from nightly import NIGHTLY  # noqa: E402
 
 SEEDS_MAX = 300
 # Each row has the bug, the scenario, and the seed that last found it.
@@ -61,7 +67,8 @@ def run(paxsim, scenario, seed, *flags):
 def main(paxsim, *only):
     good = True
     for bug, scenario, kept in CASES:
-        if only and bug not in only:
+        wanted = bug in only if only else NIGHTLY or kept == 1
+        if not wanted:
             continue
         seeds = [kept] + [seed for seed in range(1, SEEDS_MAX + 1) if seed != kept]
         found = next((seed for seed in seeds if run(paxsim, scenario, seed, "--bug", bug)), None)

@@ -1,16 +1,12 @@
 #!/usr/bin/env bash
 # Failures are stored, shrunk, and replayed bit for bit by another process: shrink_test.sh PAXSIM
-set -u
-paxsim=$1
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-failed=0
+source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
 ok() { echo "ok: $1"; }
 bad() { echo "FAILED: $1"; failed=1; }
 
 # A bug for each layer: paxos, reads, request ids, log, recovery. With a seed of the stock campaign that finds it.
 # Seed 4 is skipped: it has a single node, whose reads are stale only after a long history.
-for bug in PromiseNotSynced AdoptsNothing ReadWithoutMajority RequestIdsForgottenAtRestart DurableBeforeSync; do
+for bug in PromiseNotSynced $(short_or_nightly '' 'AdoptsNothing ReadWithoutMajority RequestIdsForgottenAtRestart DurableBeforeSync'); do
   echo '{}' >"$work/table.json"  # without the kept seeds, some of which run whole nodes
   read -r _ _ _ seed scenario _ < <("$paxsim" bugs --data "$work/table.json" --bug "$bug" --scenario everything --first-seed 5 --jobs 1 2>/dev/null | grep '^found')
   file=$work/$bug.failure.textproto
@@ -30,7 +26,7 @@ sed -i '/^bug:/d' "$work/PromiseNotSynced.failure.textproto"
 [ $? -eq 0 ] && grep -q 'does not fail any more' "$work/replay" && ok WhatIsMendedPasses || bad "$(tail -1 "$work/replay")"
 
 # Errors name file, line and field, and nothing is written.
-sed 's/nodes: [0-9]*/nodes: 4/; s/^seed: .*/seed: 1 cluster: 1/' "$work/AdoptsNothing.failure.textproto" >"$work/broken"
+sed 's/nodes: [0-9]*/nodes: 4/; s/^seed: .*/seed: 1 cluster: 1/' "$work/PromiseNotSynced.failure.textproto" >"$work/broken"
 "$paxsim" replay "$work/broken" 2>"$work/err" >/dev/null
 [ $? -eq 125 ] && grep -q "broken:[0-9]*:" "$work/err" && ok ABrokenFileIsRefused || bad "$(cat "$work/err")"
 "$paxsim" shrink steady --seed 1 --out "$work/none" 2>"$work/err" >/dev/null

@@ -4,7 +4,8 @@
 source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
 
 # Each seed runs a second time in another process, after other seeds have run in the first one.
-expect SeedsPassAndRepeat 0 'All 30 runs passed' campaign whole_nodes --seeds 30 --rerun 1 --canary 0 --jobs 1
+seeds=$(short_or_nightly 4 30)
+expect SeedsPassAndRepeat 0 "All $seeds runs passed" campaign whole_nodes --seeds "$seeds" --rerun 1 --canary 0 --jobs 1
 
 cat >"$work/small.textproto" <<'END'
 level: "nodes"
@@ -18,7 +19,8 @@ expect TheOperatorRunsPaxosctl 0 'sees paxosctl restore .*: exit code 0' run "$w
 expect AMistakeIsCounted 0 'mistake: wrong secret' run "$work/small.textproto"
 expect ARunIsDrawn 0 '^passed' run "$work/small.textproto" --trace "$work/run.html"
 holds ThePageHasTheLogs grep -q 'ready: clients are served' "$work/run.html"
-expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug WrongSecretAdmitted --out "$work/small.failure.textproto"
+expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug WrongSecretAdmitted --out "$work/small.failure.textproto" \
+  $(short_or_nightly '--time 2s' '')
 expect AndReplayed 1 'bit for bit' replay "$work/small.failure.textproto"
 
 cat >"$work/tls.textproto" <<'END'

@@ -11,6 +11,7 @@
 #include "core/base/planted_bug.h"
 #include "sim/store/explore/schedule.h"
 #include "sim/store/explore/state_space.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -105,7 +106,12 @@ class BugsInASmallWorld : public testing::TestWithParam<Case> {
 
 TEST_P(BugsInASmallWorld, AreFoundAndSeenAgain) {
   const SmallWorldLimits& world = GetParam().world;
-  const Exploration found = Explore(world, Always);
+  bool gave_up = false;
+  const Exploration found = Explore(world, [&gave_up](const Exploration& so_far) {
+    gave_up = gave_up || (!IsNightly() && so_far.states > 50'000);
+    return !gave_up;
+  });
+  if (gave_up && !found.failure.has_value()) GTEST_SKIP() << "the rest of the search is nightly";
   ASSERT_TRUE(found.failure.has_value());
   const Schedule schedule = Shorten({world, GetParam().name, found.path, *found.failure});
   EXPECT_LE(schedule.moves.size(), found.path.size());
@@ -153,12 +159,18 @@ constexpr SmallWorldLimits kAgreedAndForgotten{.replicas = 4,
                                                .added = 1,
                                                .agrees = true};
 
+// The nightly form visits all states of `world`, and the short form only the first ones.
+void ExpectNothingBreaks(const SmallWorldLimits& world) {
+  const Exploration found = Explore(
+      world, [](const Exploration& so_far) { return IsNightly() || so_far.states < 10'000; });
+  EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
+  EXPECT_TRUE(found.complete || !IsNightly());
+}
+
 TEST(UnanimityInASmallWorld, BreaksNoPromise) {
   for (const SmallWorldLimits& world :
        {kUnanimous, kUnanimousTwoWrite, kUnanimousPowerCut, kUnanimousOneAdded}) {
-    const Exploration found = Explore(world, Always);
-    EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
-    EXPECT_TRUE(found.complete);
+    ExpectNothingBreaks(world);
   }
 }
 
@@ -169,9 +181,7 @@ TEST(MembersInASmallWorld, ChangeWithoutBreakingAPromise) {
         SmallWorldLimits{.alarms = 0, .crashes = 0, .added = 2},
         SmallWorldLimits{.writers = 1, .alarms = 0, .crashes = 0, .lost_disks = 1, .added = 1},
         kOneReturns, kTwoAskForChanges, kAgreedAndForgotten}) {
-    const Exploration found = Explore(world, Always);
-    EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
-    EXPECT_TRUE(found.complete);
+    ExpectNothingBreaks(world);
   }
 }
 
@@ -186,9 +196,7 @@ TEST(MembersInASmallWorld, HandOverWithoutBreakingAPromise) {
   given_up.replaced = forgotten.replaced = 3;
   given_up.given_up = true;
   for (const SmallWorldLimits& world : {kHandoverBegins, kHandoverEnds, given_up, forgotten}) {
-    const Exploration found = Explore(world, Always);
-    EXPECT_FALSE(found.failure.has_value()) << found.failure->what;
-    EXPECT_TRUE(found.complete);
+    ExpectNothingBreaks(world);
   }
 }
 

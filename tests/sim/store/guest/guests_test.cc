@@ -7,6 +7,7 @@
 #include <string>
 
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -47,7 +48,7 @@ class GuestsTest : public testing::Test {
 TEST_F(GuestsTest, AGuestOfTheSameBuildRepeatsTheRunEventForEvent) {
   Play(1);
   Play(3);
-  for (uint64_t seed = 1; seed <= 6; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(1, 6); ++seed) {
     const RunReport alone = RunWith(ManyFaults(), seed, nullptr);
     const RunReport played = RunWith(ManyFaults(), seed, &guests_);
     EXPECT_FALSE(played.failure.has_value()) << played.failure->what;
@@ -63,7 +64,7 @@ TEST_F(GuestsTest, SlotsMoveBetweenGuestsAndOthersAsWithoutGuests) {
   scenario.faults.member_changes.every = Milliseconds(100);
   scenario.faults.connection_resets.every = Milliseconds(300);
   for (const uint32_t node : {1, 2, 4, 6}) Play(node);
-  for (uint64_t seed = 1; seed <= 4; ++seed) {
+  for (uint64_t seed = IsNightly() ? 1 : 3; seed <= 4; ++seed) {
     scenario.world.initial_members = seed < 4 ? 3 : 6;
     if (scenario.world.initial_members == 6) scenario.world.parts = 0;
     const RunReport played = RunWith(scenario, seed, &guests_);
@@ -110,7 +111,7 @@ TEST_F(GuestsTest, OraclesThatAGuestDoesNotAnswerAreNamedAndLeaveItAlone) {
               testing::ElementsAre(program + ": all requests end",
                                    program + ": an engine keeps what it has told",
                                    program + ": replicas converge"));
-  for (uint64_t seed = 1; seed <= 3; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(1, 3); ++seed) {
     const RunReport played = RunWith(ManyFaults(), seed, &guests_);
     EXPECT_FALSE(played.failure.has_value()) << played.failure->what;
     EXPECT_GT(played.clients.ok, 0);

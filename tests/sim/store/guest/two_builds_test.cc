@@ -10,6 +10,7 @@
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "sim/store/world/world.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -42,6 +43,9 @@ class TwoBuildsTest : public testing::TestWithParam<PlantedBug> {
 };
 
 TEST_P(TwoBuildsTest, AreFoundByARollingUpgradeAndByNothingElse) {
+  if (!IsNightly() && GetParam() != BugNamed("kBallotFieldsSwapped") &&
+      GetParam() != BugNamed("kRecordFieldsSwapped"))
+    GTEST_SKIP() << "nightly";
   const RunReport alike = RunWith(1, nullptr);
   EXPECT_FALSE(alike.failure.has_value()) << alike.failure->what;
   for (uint64_t seed = 1; seed <= kSeedsMax; ++seed) {
@@ -90,7 +94,7 @@ class OlderBuildTest : public testing::Test {
 
 TEST_F(OlderBuildTest, TheUpgradeScenariosPass) {
   for (const char* name : {"rolling_upgrade", "rolling_downgrade", "mixed_for_long"})
-    EXPECT_EQ(FirstFailure(name, 3), "") << name;
+    EXPECT_EQ(FirstFailure(name, ShortOrNightly(1, 3)), "") << name;
 }
 
 TEST_F(OlderBuildTest, AFormatThatIsRaisedAloneIsFound) {

@@ -14,6 +14,7 @@
 #include "sim/store/reference/commands.h"
 #include "sim/store/reference/reference.h"
 #include "sim/store/reference/scripts.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/store/history/brute_force.h"
 #include "tests/sim/store/history/history_builder.h"
 
@@ -328,7 +329,7 @@ TEST(CommandFuzz, TheSearchSaysOfEveryCommandWhatTryingAllOrdersSays) {
 
 TEST(CommandFuzz, WhatTheWitnessProvesIsRightWhateverTheHints) {
   uint64_t proven = 0, right = 0;
-  for (uint64_t seed = 1; seed <= 20'000; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(4000, 20'000); ++seed) {
     const std::vector<Operation> operations = Drawing(seed).Draw();
     const bool linearizable = LinearizableByBruteForce(operations);
     right += linearizable ? 1 : 0;

@@ -12,6 +12,7 @@
 #include "sim/store/history/file/history_file.h"
 #include "sim/store/history/linearizability.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -123,7 +124,7 @@ const std::vector<ForeignFormat> kAll = {ForeignFormat::kKv, ForeignFormat::kEtc
                                          ForeignFormat::kJepsen};
 
 TEST(ExportedRuns, OfRegistersAreRightInEveryFormatAndWrongInEveryFormatOnceChanged) {
-  for (uint64_t seed = 1; seed <= 5; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(1, 5); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     const RecordedHistory history = RunOf("registers", seed);
     ExpectEverywhere(history, kAll, Verdict::kLinearizable);
@@ -137,7 +138,7 @@ TEST(ExportedRuns, OfRegistersAreRightInEveryFormatAndWrongInEveryFormatOnceChan
 }
 
 TEST(ExportedRuns, OfAppendsAreRightInKvAndWrongOnceChanged) {
-  for (uint64_t seed = 1; seed <= 5; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(1, 5); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     const RecordedHistory history = RunOf("appends", seed);
     ExpectEverywhere(history, {ForeignFormat::kKv}, Verdict::kLinearizable);

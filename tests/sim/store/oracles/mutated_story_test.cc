@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <map>
 #include <set>
 
 #include "sim/store/oracles/watch.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/store/oracles/mutation.h"
 #include "tests/sim/store/oracles/naive_judge.h"
 #include "tests/sim/store/oracles/story.h"
@@ -73,9 +75,12 @@ void JudgeOne(const Mutation& mutation, const Story& story, const Edit& edit,
 }
 
 void Try(const Mutation& mutation, const Story& story, Tally* tally) {
+  std::map<Claim, size_t> seen;
   for (size_t i = 0; i < story.reports().size(); ++i) {
     const std::optional<Edit> edit = mutation.make(story, i);
     if (!edit.has_value()) continue;
+    // The short form tries every eighth change of each kind, beginning with the first.
+    if (seen[edit->claim]++ % ShortOrNightly(8, 1) != 0) continue;
     const std::optional<Failure> failure = Retell(story, Edited(story, *edit));
     ++tally->made;
     tally->rejected += failure.has_value() ? 1 : 0;

@@ -7,6 +7,7 @@
 #include "sim/store/probe/power_cut_probe.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -65,7 +66,7 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& c) { return std::string(InfoOf(c.param.bug).name); });
 
 TEST(ProbedBugs, NoneIsFoundWhereThereIsNone) {
-  for (uint64_t seed = 1; seed <= 3; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(1, 3); ++seed) {
     const RunReport report = RunScenario(Uneventful(), seed);
     EXPECT_FALSE(report.failure.has_value()) << report.failure->what;
     EXPECT_GT(report.probed_images, 100u);

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/store/workload/client_pool.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -45,17 +46,17 @@ Outcome Live(uint64_t seed, const ProbeOptions& options) {
 
 TEST(PowerCutProbe, FindsNothingInSoundRuns) {
   uint64_t images = 0;
-  for (uint64_t seed = 1; seed <= 6; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(2, 6); ++seed) {
     const Outcome outcome = Live(seed, {4, 64});
     EXPECT_FALSE(outcome.failure.has_value())
         << seed << " " << outcome.failure->oracle << ": " << outcome.failure->what;
     images += outcome.images;
   }
-  EXPECT_GT(images, 1000u);
+  EXPECT_GT(images, ShortOrNightly(200, 1000));
 }
 
 TEST(PowerCutProbe, ChangesNothingOfTheRun) {
-  for (uint64_t seed = 1; seed <= 3; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(1, 3); ++seed) {
     const Outcome without = Live(seed, {});
     const Outcome with = Live(seed, {10, 16});
     EXPECT_EQ(with.hash, without.hash);

@@ -6,6 +6,7 @@
 
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/store/properties/generators.h"
 
 namespace paxosstore::sim {
@@ -47,6 +48,7 @@ Found Search(PlantedBug bug) {
 class Shrinking : public testing::TestWithParam<PlantedBug> {};
 
 TEST_P(Shrinking, APlantedBugIsFoundAndItsScheduleMadeSmall) {
+  if (!IsNightly() && GetParam() == BugNamed("kTornTailAccepted")) GTEST_SKIP() << "nightly";
   ASSERT_TRUE(PlantedBugsAreCompiledIn());
   const Found found = Search(GetParam());
   ASSERT_TRUE(found.any);

@@ -4,6 +4,7 @@
 
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -32,6 +33,8 @@ TEST(Buggify, EachPointFiresInSomeRunAndBreaksNoPromise) {
     EXPECT_FALSE(report.failure.has_value())
         << "seed " << seed << ": " << report.failure->oracle << ": " << report.failure->what;
     AddCounts(report.buggify, &fired);
+    const auto has_fired = [&](const PointInfo& info) { return CountOf(fired, info.name) > 0; };
+    if (!IsNightly() && std::ranges::all_of(BuggifyPoints(), has_fired)) break;
   }
   for (const PointInfo& info : BuggifyPoints()) {
     EXPECT_GT(CountOf(fired, info.name), 0u) << info.name << ": " << info.what;
@@ -63,6 +66,7 @@ TEST(Buggify, AnOwnerThatAlwaysPreparesNeverGoesFast) {
     fired += CountOf(with.buggify, "PrepareAnyway");
     fast_with += CountOf(with.sometimes, "FastPathAsOwner");
     fast_without += CountOf(RunScenario(ShortRun({}), seed).sometimes, "FastPathAsOwner");
+    if (!IsNightly() && seed >= 4 && fired > 0 && fast_with < fast_without) break;
   }
   EXPECT_GT(fired, 0u);
   EXPECT_LT(fast_with, fast_without);

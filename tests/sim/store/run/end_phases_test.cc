@@ -7,6 +7,7 @@
 
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -27,15 +28,15 @@ class EndPhases : public testing::Test {
   ~EndPhases() override { ActivatePlantedBug(PlantedBug::kNone); }
 
   // Returns the oracle of the first failure in a few seeds, or an empty string.
-  std::string FirstFailure() const {
-    for (uint64_t seed = 1; seed <= 4; ++seed) {
+  std::string FirstFailure(uint64_t seeds = 4) const {
+    for (uint64_t seed = 1; seed <= seeds; ++seed) {
       const RunReport report = RunScenario(scenario_, seed);
       if (report.failure.has_value()) return report.failure->oracle;
     }
     return "";
   }
   void ExpectFailsOnlyWith(std::string_view bug, const char* oracle = kRepairEndsName) {
-    EXPECT_EQ(FirstFailure(), "");
+    EXPECT_EQ(FirstFailure(ShortOrNightly(1, 4)), "");
     ActivatePlantedBug(FindPlantedBug(bug)->bug);
     EXPECT_EQ(FirstFailure(), oracle) << bug;
   }

@@ -7,6 +7,7 @@
 
 #include "reports/trace/trace_json.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -52,7 +53,7 @@ Recorded Record(uint64_t seed, std::function<void(World&)> at_end = nullptr,
 }
 
 class Recording : public testing::TestWithParam<uint64_t> {};
-INSTANTIATE_TEST_SUITE_P(Seeds, Recording, testing::Range<uint64_t>(1, 13));
+INSTANTIATE_TEST_SUITE_P(Seeds, Recording, testing::Range<uint64_t>(1, ShortOrNightly(3, 13)));
 
 TEST_P(Recording, ARunIsTheSameWhetherItIsRecordedOrNot) {
   const RunReport plain = RunScenario(Swarm(), GetParam());

@@ -8,6 +8,7 @@
 #include "sim/store/probe/crash_image.h"
 #include "sim/store/probe/image_recovery.h"
 #include "sim/store/run/run.h"
+#include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -36,7 +37,7 @@ Scenario Harsh() {
 }
 
 class WholeRun : public testing::TestWithParam<uint64_t> {};
-INSTANTIATE_TEST_SUITE_P(Seeds, WholeRun, testing::Range<uint64_t>(1, 9));
+INSTANTIATE_TEST_SUITE_P(Seeds, WholeRun, testing::Range<uint64_t>(1, ShortOrNightly(3, 9)));
 
 TEST_P(WholeRun, RecordingChangesNothing) {
   Trace trace;

@@ -1,6 +1,7 @@
 // A replica whose disk was emptied, rolled back or damaged comes back without ever breaking a
 // promise, and in the end the cluster is as it was.
 #include "sim/store/world/disk_verbs.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {
@@ -146,7 +147,7 @@ TEST(LostMemory, AnOldDiskThatComesBackIsNoticed) {
 }
 
 TEST(LostMemory, ARottenLogIsMendedFromTheOthers) {
-  for (uint64_t seed = 1; seed <= 20; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(5, 20); ++seed) {
     Cluster cluster(3, seed, kRepair);
     cluster.WriteSome("v");
     ASSERT_TRUE(RotDisk(cluster, n3, 3));

@@ -8,6 +8,7 @@
 #include "sim/machines/network_faults.h"
 #include "sim/store/world/disk_verbs.h"
 #include "storage/entries/memory_file.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {
@@ -451,7 +452,8 @@ class ClusterBug : public testing::TestWithParam<Case> {
 };
 
 TEST_P(ClusterBug, FailsACheckThatPassesWithoutIt) {
-  for (uint64_t seed = 1; seed <= 20; ++seed) ASSERT_EQ(GetParam().check(seed), "") << seed;
+  for (uint64_t seed = 1; seed <= ShortOrNightly(2, 20); ++seed)
+    ASSERT_EQ(GetParam().check(seed), "") << seed;
   internal_planted_bug::active = GetParam().bug;
   for (uint64_t seed = 1; seed <= 100; ++seed) {
     if (!GetParam().check(seed).empty()) return;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/store/world/disk_verbs.h"
+#include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {
@@ -92,7 +93,7 @@ TEST(StorageDamage, ALostWriteOfWhichNothingTellsComesLate) {
 }
 
 TEST(StorageDamage, AMisdirectedWriteIsFoundAtTheNextStart) {
-  for (uint64_t seed = 1; seed <= 20; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(5, 20); ++seed) {
     Cluster cluster(3, seed);
     for (int i = 0; i < 5; ++i) cluster.WriteSome("v");
     MisdirectNextWrites(cluster, n3, 1);
@@ -138,7 +139,7 @@ TEST(StorageDamage, ReadErrorsStopANodeOnlyWhileTheyLast) {
 
 // One reading that goes astray, wherever it happens while a node starts, hides nothing.
 TEST(StorageDamage, AReadThatGoesAstrayDuringAStartHidesNothing) {
-  for (uint64_t seed = 1; seed <= 100; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(20, 100); ++seed) {
     Cluster cluster(3, seed);
     ASSERT_EQ(cluster.Ask(n1, "SET k v"), "OK");
     cluster.Crash(n1);
@@ -153,7 +154,7 @@ TEST(StorageDamage, AReadThatGoesAstrayDuringAStartHidesNothing) {
 
 // Nor does it hide that something is missing.
 TEST(StorageDamage, AReadThatGoesAstrayDuringAStartHidesNoDamage) {
-  for (uint64_t seed = 1; seed <= 60; ++seed) {
+  for (uint64_t seed = 1; seed <= ShortOrNightly(15, 60); ++seed) {
     Cluster cluster(3, seed);
     cluster.WriteSome("v");
     ASSERT_TRUE(RotDisk(cluster, n3, 1));

@@ -21,25 +21,26 @@ printf 'phases { faults: "500ms" grace: "500ms" calm: "500ms" }\nworkload { late
   >"$work/hopeless.textproto"
 printf 'phases { faults: "10000s" }\n' >"$work/endless.textproto"
 scenarios=("$work/crashing.textproto" "$work/calm.textproto")
-seeds=120
+seeds=$(short_or_nightly 24 120)
+canary=$(short_or_nightly 8 20)
 
 # --- the files of a campaign
 
-expect ACampaignLeavesItsFiles 0 'report.html' campaign "${scenarios[@]}" --seeds $seeds --canary 20 --out "$work/whole" --jobs 2
+expect ACampaignLeavesItsFiles 0 'report.html' campaign "${scenarios[@]}" --seeds $seeds --canary $canary --out "$work/whole" --jobs 2
 for file in results.jsonl report.html junit.xml summary.json; do holds "TheFile_$file" test -s "$work/whole/$file"; done
 holds TheSummaryHasAllRuns python3 -c "import json
 report = json.load(open('$work/whole/summary.json'))
 assert report['canaries']['runs'] > 0, report['canaries']
 assert sum(row['runs'] for row in report['scenarios']) + report['canaries']['runs'] == $seeds, report"
 expect AFolderWithResultsIsNotOverwritten 2 'use --resume to continue' campaign "${scenarios[@]}" --seeds $seeds --out "$work/whole"
-expect WhatIsResumedHasToBeTheSame 2 'first-seed: 2, and 1 there' campaign "${scenarios[@]}" --first-seed 2 --canary 20 --out "$work/whole" --resume
+expect WhatIsResumedHasToBeTheSame 2 'first-seed: 2, and 1 there' campaign "${scenarios[@]}" --first-seed 2 --canary $canary --out "$work/whole" --resume
 expect ResumeWantsAFolder 2 '--out' campaign "${scenarios[@]}" --resume
 
 # --- killed at any moment
 
 kills=0
 for delay in 0.05 0.3 0.6 0.9 1.2; do
-  setsid "$paxsim" campaign "${scenarios[@]}" --seeds $seeds --canary 20 --out "$work/killed" --jobs 2 --resume \
+  setsid "$paxsim" campaign "${scenarios[@]}" --seeds $seeds --canary $canary --out "$work/killed" --jobs 2 --resume \
     >/dev/null 2>&1 &
   process=$!
   sleep "$delay"
@@ -47,16 +48,16 @@ for delay in 0.05 0.3 0.6 0.9 1.2; do
   wait "$process" 2>/dev/null
 done
 holds ItWasKilled test "$kills" -ge 1
-expect AKilledCampaignGoesOn 0 'passed' campaign "${scenarios[@]}" --seeds $seeds --canary 20 --out "$work/killed" --jobs 1 --resume
+expect AKilledCampaignGoesOn 0 'passed' campaign "${scenarios[@]}" --seeds $seeds --canary $canary --out "$work/killed" --jobs 1 --resume
 holds AndGivesTheResultsOfOneThatWasNot same "$work/whole" "$work/killed"
 # A machine that loses power takes the end of the file with it.
 cp -r "$work/whole" "$work/torn"
 truncate -s -2500 "$work/torn/results.jsonl"
-expect ATornCampaignGoesOn 0 'passed' campaign "${scenarios[@]}" --seeds $seeds --canary 20 --out "$work/torn" --resume
+expect ATornCampaignGoesOn 0 'passed' campaign "${scenarios[@]}" --seeds $seeds --canary $canary --out "$work/torn" --resume
 holds AndGivesTheSameResults same "$work/whole" "$work/torn"
 sed -i '5s/hash/hush/' "$work/torn/results.jsonl"
-expect DamageIsNamed 2 'results.jsonl:5: .*checksum' campaign "${scenarios[@]}" --seeds $seeds --canary 20 --out "$work/torn" --resume
-expect MoreSeedsMayBeAskedFor 0 'passed' campaign "${scenarios[@]}" --seeds $((seeds + 4)) --canary 20 --out "$work/killed" --resume
+expect DamageIsNamed 2 'results.jsonl:5: .*checksum' campaign "${scenarios[@]}" --seeds $seeds --canary $canary --out "$work/torn" --resume
+expect MoreSeedsMayBeAskedFor 0 'passed' campaign "${scenarios[@]}" --seeds $((seeds + 4)) --canary $canary --out "$work/killed" --resume
 
 # --- compared with an earlier one
 
@@ -95,7 +96,7 @@ expect AGuestWantsANode 2 'NODE=BINARY' campaign "${scenarios[@]}" --guest /bin/
 # --- in shards
 
 for shard in 1 2 3; do
-  expect "Shard$shard" 0 'passed' campaign "${scenarios[@]}" --seeds $seeds --canary 20 --shard $shard/3 --out "$work/shards"
+  expect "Shard$shard" 0 'passed' campaign "${scenarios[@]}" --seeds $seeds --canary $canary --shard $shard/3 --out "$work/shards"
 done
 holds ShardsHaveFoldersOfTheirOwn test -s "$work/shards/shard-2-of-3/summary.json"
 expect MergeFindsThem 0 'report.html' merge "$work/shards"
@@ -107,7 +108,7 @@ expect MergeNamesMissingShards 2 '[Ss]hard.* 2' merge --out "$work/two" "$work/s
 expect MergeRefusesWhatIsNotOneCampaign 2 'another campaign.*--first-seed|shards' merge --out "$work/no" "$work/shards" "$work/whole"
 expect MergeWantsResults 2 'holds no results.jsonl' merge "$work/two"
 export SLURM_ARRAY_TASK_ID=12 SLURM_ARRAY_TASK_MIN=10 SLURM_ARRAY_TASK_COUNT=3
-expect TheEnvironmentSaysWhichShard 0 'shard 3 of 3, as SLURM_ARRAY_TASK_ID says' campaign "${scenarios[@]}" --seeds $seeds --canary 20 --out "$work/slurm"
+expect TheEnvironmentSaysWhichShard 0 'shard 3 of 3, as SLURM_ARRAY_TASK_ID says' campaign "${scenarios[@]}" --seeds $seeds --canary $canary --out "$work/slurm"
 unset SLURM_ARRAY_TASK_ID SLURM_ARRAY_TASK_MIN SLURM_ARRAY_TASK_COUNT
 holds AndItIsThatShard same "$work/shards/shard-3-of-3" "$work/slurm/shard-3-of-3"
 JOB_COMPLETION_INDEX=1 expect HalfAnEnvironmentIsRefused 2 'JOB_COMPLETIONS' campaign "${scenarios[@]}" --seeds 2
@@ -207,10 +208,10 @@ expect ThePlainProgramHasNone 2 'contains no planted bugs' campaign --bug Accept
 
 # --- canaries
 
-expect CanariesAreFound 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --seeds 200 --canary 2 --out "$work/canaries"
+expect CanariesAreFound 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --seeds "$(short_or_nightly 30 200)" --canary 2 --out "$work/canaries"
 holds ByOraclesOfTheSimulator python3 -c "import json
 canaries = json.load(open('$work/canaries/summary.json'))['canaries']
-assert canaries['runs'] > 60 and canaries['found'] > 45, canaries"
+assert canaries['runs'] > $(short_or_nightly 9 60) and canaries['found'] > $(short_or_nightly 3 45), canaries"
 expect ThePlainProgramAsksItsSibling 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --plain --seeds 16 --canary 2 --out "$work/plain"
 holds WhichFindsThem python3 -c "import json
 canaries = json.load(open('$work/plain/summary.json'))['canaries']
