@@ -9,10 +9,11 @@ foreach(folder IN LISTS PAXOSSTORE_TEST_FOLDERS)
   add_custom_target(tests_${folder})
 endforeach()
 
-# Timeouts are written as SECONDS_60 and so on, because tests take several times as long with sanitizers.
+# A timeout only ends a test that hangs. SECONDS_60 is the timeout for a test that may need 60 seconds on two slow cores. It is five
+# times as long, and longer still with sanitizers.
 set(PAXOSSTORE_SLOWNESS 1 CACHE STRING "Factor for the time limits of all tests")
 foreach(seconds 60 120 180 300 600 900 1800)
-  math(EXPR SECONDS_${seconds} "${seconds} * ${PAXOSSTORE_SLOWNESS}")
+  math(EXPR SECONDS_${seconds} "${seconds} * 5 * ${PAXOSSTORE_SLOWNESS}")
 endforeach()
 
 function(paxosstore_test name)

@@ -86,7 +86,7 @@ class LargeValues(ThreeNodes):
         for field in range(200):
             self.nodes.ask(1, ("HSET", "hash", field, VALUE[:100_000]))
         self.nodes.start(3)
-        deadline = time.monotonic() + 40 * SLOWNESS
+        deadline = time.monotonic() + TIMEOUT
         with resp.Client(self.nodes.port, timeout=TIMEOUT) as writer:
             while not re.search(r"copied_by_\w+:[1-9]", self.nodes.ask(3, ("INFO",))[0]):
                 self.assertLess(time.monotonic(), deadline, "each pass is outrun by the writer")

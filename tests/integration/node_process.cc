@@ -22,7 +22,7 @@ namespace paxosstore {
 
 namespace {
 
-constexpr std::chrono::seconds kWaitMax{30};
+constexpr std::chrono::seconds kWaitMax{120};
 constexpr Duration kReplyWithin = Seconds(10);
 // Shards take one port each; tests use two shards at most.
 constexpr uint16_t kPeerPorts = 2;

@@ -21,12 +21,12 @@ class NodeProcess {
   // Kills the process if it still runs.
   ~NodeProcess();
 
-  // Returns false if `text` does not appear within 30 seconds, or the process exits without it.
+  // Returns false if `text` does not appear within 120 s, or the process exits without it.
   bool WaitForLog(const std::string& text);
   void Signal(int signal) { process_.Signal(signal); }
   // Sends SIGKILL, and waits until the process has exited.
   void Kill() { process_.Kill(); }
-  // Returns the exit code, or -1 if a signal has killed the process or it still runs in 30 seconds.
+  // Returns the exit code, or -1 if a signal has killed the process or it still runs in 120 s.
   int Wait();
   // Returns all that the process has written so far.
   std::string log() const;

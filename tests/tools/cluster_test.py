@@ -94,8 +94,9 @@ class ClusterTest(unittest.TestCase):
     def test_a_node_that_does_not_hear_is_killed(self):
         self.mood(1, "deaf")
         self.start()
+        self.assertEqual(self.cluster.stop(self.cluster.nodes[1:]), {2: "stopped", 3: "stopped"})
         cluster_module.STOP_TIMEOUT = 0.2
-        self.assertEqual(self.cluster.stop(), {1: "killed", 2: "stopped", 3: "stopped"})
+        self.assertEqual(self.cluster.stop(self.cluster.nodes[:1]), {1: "killed"})
         self.assertEqual(self.pids(), [None] * 3)
 
     def test_a_cluster_of_another_shape_is_not_overwritten(self):

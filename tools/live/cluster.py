@@ -11,8 +11,8 @@ from contextlib import contextmanager
 from live import config, ports, resp
 from live.process import Process
 
-START_TIMEOUT = 60.0  # In seconds. A starting node first reads back its data.
-STOP_TIMEOUT = 10.0
+START_TIMEOUT = 300.0  # In seconds. A starting node first reads back its data.
+STOP_TIMEOUT = 60.0
 LOG_TAIL = 15
 
 

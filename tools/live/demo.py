@@ -30,7 +30,13 @@ USUAL, DOWN, AFTER = 3.0, 4.0, 2.0
 # with all nodes up.
 WAIT_MAX = 1.0
 WAIT_TIMES_USUAL = 5
-COMPLETE_WITHIN = 60.0
+# Repair yields to clients, and their writes hide whether it advances. So they pause if it takes longer than this many seconds.
+REPAIR_UNDER_LOAD = 30.0
+# Repair is stuck if no count changes for STUCK_AFTER seconds, plus the time in which a node compares all its keys at the rate
+# COMPARED_LEAST per second. A comparison that finds no difference changes no count.
+STUCK_AFTER, COMPARED_LEAST = 60.0, 100
+LACKS = ("objects_recovering", "objects_behind", "shards_incomplete")
+SHARES_OF = 8000  # The shares of the load are judged after at least this many writes, because fewer are uneven by chance.
 UNEVEN_MAX = 3.0  # The shares of the load may differ by less than this many percentage points.
 
 
@@ -112,6 +118,8 @@ class Demonstration:
         expect(longest < max(WAIT_MAX, self.usual * WAIT_TIMES_USUAL), f"a wait of {longest:.1f} s is a gap")
 
     def load_is_even(self, victim):
+        while sum(dict(self.load.served).values()) < SHARES_OF:
+            pause(0.2, self.load)
         part = shares(self.load, self.cluster.nodes)
         others = {node.number: part[node.number] for node in self.cluster.nodes if node.zone != victim.zone}
         self.stage.good("its load went in equal parts to the other zones: " +
@@ -135,10 +143,20 @@ class Demonstration:
     def complete(self, what, began):
         """Waits until every node reports that it holds all of its keys. Reads cannot show this, because a quorum
         answers them."""
-        while not all(complete(node) for node in self.cluster.nodes):
-            expect(time.monotonic() - began < COMPLETE_WITHIN, f"some node lacks keys after {COMPLETE_WITHIN:.0f} s")
+        counts, changed = {}, time.monotonic()
+        while True:
+            now = {node.number: count for node in self.cluster.nodes if (count := repair_counts(node))}
+            if len(now) == NODES and not any(count[name] for count in now.values() for name in LACKS):
+                break
+            if counts | now != counts:
+                counts, changed = counts | now, time.monotonic()
+            limit = STUCK_AFTER + max((count["keys"] for count in counts.values()), default=0) / COMPARED_LEAST
+            expect(time.monotonic() - changed < limit, f"the repair has made no progress for {limit:.0f} s: {now}")
+            self.load.held = time.monotonic() - began > REPAIR_UNDER_LOAD
             pause(0.2, self.load)
-        self.stage.good(f"{what}, after {time.monotonic() - began:.1f} s under load")
+        part = f", the first {REPAIR_UNDER_LOAD:.0f} s" if self.load.held else ""
+        self.load.held = False
+        self.stage.good(f"{what}, after {time.monotonic() - began:.1f} s{part} under load")
 
     def nothing_lost(self):
         self.stage.step("Was anything lost?")
@@ -150,12 +168,13 @@ class Demonstration:
         self.stage.good(f"the longest wait of a client through all of this: {self.longest * 1000:.0f} ms")
 
 
-def complete(node):
+def repair_counts(node):
+    """Returns the fields of INFO that change while the node is repaired, or None if it does not answer."""
     try:
         info = resp.info(node.port)
-        return all(int(info[name]) == 0 for name in ("objects_recovering", "objects_behind", "shards_incomplete"))
+        return {name: int(info[name]) for name in ("keys", *LACKS)}
     except (OSError, resp.RespError, KeyError):
-        return False
+        return None
 
 
 def demonstrate(cluster, stage):

@@ -75,5 +75,5 @@ class Process:
         if self.wait_gone(timeout):
             return "stopped"
         self.send(signal.SIGKILL)
-        self.wait_gone(timeout)
+        self.wait_gone(max(timeout, 60))
         return "killed"

@@ -13,7 +13,7 @@ SLOTS = 16384
 _TIMEOUT = 2.0
 _REST = 0.2  # An unreachable node is tried last for this many seconds.
 _REFRESH = 0.5  # Seconds between reloads of the slot map, so that a restarted node is used again.
-_ACK_TIMEOUT = 20.0
+_ACK_TIMEOUT = 60.0
 
 
 def slot(key):
@@ -44,6 +44,7 @@ class Load:
         self.longest = 0.0  # The longest latency of a write since the last call of `fresh`, in seconds.
         self.acknowledged = [0] * clients  # The number of acknowledged writes of each client.
         self.gave_up = None
+        self.held = False  # While this is true, the clients begin no write.
         self._threads = [threading.Thread(target=self._run, args=(i,), daemon=True) for i in range(clients)]
         for thread in self._threads:
             thread.start()
@@ -76,6 +77,8 @@ class Load:
             self.acknowledged[number] = step + 1
             if time.monotonic() > self._looked + _REFRESH:
                 self._look_again(gone=None)
+            while self.held and not self._stop.is_set():
+                time.sleep(0.05)
             if self._stop.is_set():
                 return
 
@@ -119,7 +122,7 @@ def missing(load, port, sample=20000):
     if len(steps) > sample:
         steps = random.sample(steps, sample)
     lost = []
-    with resp.Client(port, timeout=10.0) as client:
+    with resp.Client(port, timeout=_ACK_TIMEOUT) as client:
         for first in range(0, len(steps), 500):
             part = steps[first:first + 500]
             replies = client.pipeline([("GET", load.key(*one)) for one in part])
