@@ -81,6 +81,7 @@ python_test(operations_test 300 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosct
 add_dependencies(tests_integration paxsim)
 python_test(stalled_disk_test 120 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(real_run_test 300 $<TARGET_FILE:paxsim> $<TARGET_FILE:paxosstored>)
+python_test(health_checks_test 120 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(monitoring_test 120 $<TARGET_FILE:paxosstored>)
 add_test(NAME prometheus_test CONFIGURATIONS Nightly
   COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/prometheus_test.py" $<TARGET_FILE:paxosstored>)

@@ -47,6 +47,9 @@ TEST_F(MetricsTest, ALiveNodeIsReadyOnlyWhileItCanServe) {
   backend_.stats.shards_stalled = 1;
   expect("503", "does not keep up");
   backend_.stats.shards_stalled = 0;
+  backend_.stats.shards_restoring = 1;
+  expect("503", "has not restored");
+  backend_.stats.shards_restoring = 0;
   server_->SetDeclarations({{}, {}, "reading"});
   expect("503", "single_objects");
   server_->SetDeclarations({});
@@ -54,6 +57,13 @@ TEST_F(MetricsTest, ALiveNodeIsReadyOnlyWhileItCanServe) {
   expect("200", "ok");
   server_->Drain(/*keeps_serving=*/true, [] {});
   expect("503", "shutting down");
+}
+
+TEST_F(MetricsTest, AQueryStringIsIgnoredAndHeadGetsOnlyTheHeader) {
+  StartServer({}, /*with_metrics=*/true);
+  const std::string whole = Ask("GET /readyz?verbose=1 HTTP/1.1\r\n\r\n");
+  EXPECT_THAT(whole, HasSubstr("200 OK"));
+  EXPECT_EQ(Ask("HEAD /readyz HTTP/1.1\r\n\r\n") + "ok\n", whole);
 }
 
 TEST_F(MetricsTest, AStartingNodeIsAliveButNotReady) {

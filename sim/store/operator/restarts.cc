@@ -45,6 +45,12 @@ OperatorDesk::Outcome RunJudgedHealth(OperatorDesk& desk) {
   return health;
 }
 
+bool SaysItMayStop(OperatorDesk& desk, NodeId node) {
+  const std::string address = desk.cluster().addresses().AddressOf(node);
+  return !address.empty() &&
+         HttpGet(desk, {address, kMetricsPort}, "/stopz").starts_with("HTTP/1.1 200");
+}
+
 // Waits until new keys can be written in all parts of the slots. A partition or a slow disk may
 // delay that, but only the end of another process excuses a failure after the faults.
 void RequireService(OperatorDesk& desk, NodeId stopped, NodeLives lives) {
@@ -58,7 +64,7 @@ void RequireService(OperatorDesk& desk, NodeId stopped, NodeLives lives) {
     now.erase(stopped);
     if (now != lives) return;
     if (!is_last) continue;
-    return cluster.judge().Fail(kHealthIsTrueName, "`health` exited with 0, but without node " +
+    return cluster.judge().Fail(kHealthIsTrueName, "a health check succeeded, but without node " +
                                                        ToString(stopped) +
                                                        " some slots are not served");
   }
@@ -126,10 +132,11 @@ void CheckHealth(OperatorDesk& desk) {
 void StopAnyNode(OperatorDesk& desk, NodeId node, Duration timeout) {
   NodeCluster& cluster = desk.cluster();
   if (!ToleratesAStop(cluster) || !cluster.status().IsSettledMember(node)) return;
+  const bool asks_node = desk.Draw("operator's health check").Below(2) == 1;
   NodeLives lives;
   for (const Instant deadline = cluster.now() + timeout;; desk.Sleep(Milliseconds(20))) {
     lives = LivesOfNodes(cluster);
-    if (RunJudgedHealth(desk).code == 0) break;
+    if ((asks_node && SaysItMayStop(desk, node)) || RunJudgedHealth(desk).code == 0) break;
     if (cluster.now() >= deadline) return;
   }
   const PlannedOperation planned(cluster);

@@ -9,8 +9,8 @@ namespace paxosstore::sim {
 
 // Runs `paxosctl health` twice, and judges its exit codes.
 void CheckHealth(OperatorDesk& desk);
-// Waits up to `timeout` for `paxosctl health` to exit with 0, stops or kills the member `node`, and
-// requires the others to serve all slots. Then starts the node again.
+// Waits up to `timeout` for `paxosctl health` or /stopz to succeed, stops or kills the member
+// `node`, and requires the others to serve all slots. Then starts the node again.
 void StopAnyNode(OperatorDesk& desk, NodeId node, Duration timeout);
 // Kills a majority of the nodes that hold a random slot, and requires `paxosctl health` to exit
 // with 2. Then starts the nodes again.
