@@ -10,6 +10,7 @@ add_subdirectory(tools)
 add_subdirectory(integration)
 add_subdirectory(applications)
 add_subdirectory(fuzz)
+add_subdirectory(models)
 add_subdirectory(seam)
 add_subdirectory(scenarios)
 add_subdirectory(nightly)  # This one must be last.

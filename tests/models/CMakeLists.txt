@@ -1,0 +1,5 @@
+set(test "${CMAKE_CURRENT_SOURCE_DIR}/rejoining_test.py")
+add_test(NAME rejoining_model_test COMMAND Python3::Interpreter "${test}" Short)
+set_tests_properties(rejoining_model_test PROPERTIES LABELS "property;models" TIMEOUT ${SECONDS_300})
+add_test(NAME rejoining_model_long_test CONFIGURATIONS Nightly COMMAND Python3::Interpreter "${test}" Long)
+set_tests_properties(rejoining_model_long_test PROPERTIES LABELS nightly TIMEOUT 3600)
