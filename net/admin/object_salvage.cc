@@ -9,6 +9,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/status_macros.h"
+#include "core/elements/double_buffered_engine.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
 #include "core/model/key_table.h"
@@ -64,16 +65,18 @@ EntryId OldestEntryOfImport(std::string_view progress) {
 absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* object) {
   struct Remains {
     ValuePtr value;
-    std::vector<const StorageEngine*> engines;
+    std::vector<std::pair<const StorageEngine*, std::string>> stored;  // engines, and names in them
   };
   const std::string& name = object->name;
   std::map<EntryId, Remains> by_entry = {{object->entry, {object->value, {}}}};
   for (const auto& copy : copies) {
-    const StorageEngine& engine = copy->engine();
-    if (const std::string progress = engine.ImportProgress(name); !progress.empty()) {
-      by_entry[OldestEntryOfImport(progress)].engines.push_back(&engine);
-    } else if (engine.Applied(name) != EntryId()) {
-      by_entry[engine.Applied(name)].engines.push_back(&engine);
+    const StorageEngine& engine = copy->engine_set();
+    for (const std::string& stored_as : {name, AlternateNameOf(name)}) {
+      if (const std::string progress = engine.ImportProgress(stored_as); !progress.empty()) {
+        by_entry[OldestEntryOfImport(progress)].stored.emplace_back(&engine, stored_as);
+      } else if (engine.Applied(stored_as) != EntryId()) {
+        by_entry[engine.Applied(stored_as)].stored.emplace_back(&engine, stored_as);
+      }
     }
     for (const EntryId entry : copy->entries().HeldEntries(name)) {
       ValuePtr& value = by_entry[entry].value;
@@ -85,9 +88,9 @@ absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* obj
       RETURN_IF_ERROR(ApplyEffects(*remains.value, &object->elements));
       object->value = remains.value;
     }
-    for (const StorageEngine* engine : remains.engines) {
-      RETURN_IF_ERROR(
-          CopyReadable(*engine->Snapshot(name), engine->ImportProgress(name), &object->elements));
+    for (const auto& [engine, stored_as] : remains.stored) {
+      RETURN_IF_ERROR(CopyReadable(*engine->Snapshot(stored_as), engine->ImportProgress(stored_as),
+                                   &object->elements));
     }
     object->entry = entry;
   }
@@ -117,6 +120,7 @@ void RebuildKeys(NewestObject* object, bool head_is_current) {
   model::ObjectState& state = object->state;
   state.keys.clear();
   state.stored = {};
+  state.versions.reset();
   for (const auto& [key, before] : old.keys) {
     if (before.type == model::KeyType::kList && head_is_current)
       DropPoppedElements(before, &remains);

@@ -24,6 +24,8 @@ class ReplicaCopy {
 
   const EntryStore& entries() const { return *entries_; }
   const StorageEngine& engine() const { return *engine_; }
+  // Returns the engines below engine(), which show both copies of an object under their own names.
+  const StorageEngine& engine_set() const { return *engine_set_; }
   // Returns the kind of engine that stores the object.
   storage::EngineKind KindOf(std::string_view object) const;
   const std::string& folder() const { return folder_; }
