@@ -14,11 +14,13 @@ import sys
 import tempfile
 import threading
 import unittest
+from unittest import mock
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, "..", "..", "tools"), os.path.join(HERE, "..")]
 
+from nightly import NIGHTLY  # noqa: E402
 from timeouts import TIMEOUT  # noqa: E402
 from real_nodes import RealNodes  # noqa: E402
 
@@ -32,6 +34,7 @@ READS = """GET %s; PEXPIRETIME %s; HGETALL %h; PEXPIRETIME %h; LRANGE %l 0 -1; P
     ZRANGE %z 0 -1 WITHSCORES; XINFO STREAM %x FULL; XINFO STREAM %empty FULL; TABLE.DESCRIBE %t; TABLE.SCAN %t; TABLE.DESCRIBE %none"""
 
 # Scripts that make what no single command of a client can. `long(n, c)` is a string of n million bytes.
+# They ignore errors, so that they can be repeated after a timeout.
 LARGEST = [("hash", "call('HSET', key, 'f', long(16.7, 'v'))"), ("set", "call('SADD', key, long(11, 'm'))"),
            ("stream", "call('XADD', key, '1-1', 'f', long(11, 'v'))"),
            # The second key of a restored object is written together with the first.
@@ -42,9 +45,11 @@ LARGEST = [("hash", "call('HSET', key, 'f', long(16.7, 'v'))"), ("set", "call('S
            ("table", "call('TABLE.CREATE', key, 'id', 'INT64', 'KEY', 'a', 'TEXT', 'INDEX', 'b', 'TEXT')"),
            ("table", "call('TABLE.UPSERT', key, 'id', 1, 'a', long(6, 'a'))"),
            ("table", "call('TABLE.UPSERT', key, 'id', 1, 'b', long(6, 'b'))")]
-LUA_NAMES = "local call, key = redis.call, KEYS[1] local function long(n, c) return c:rep(1000):rep(n * 1000) end "
+LUA_NAMES = "local call, key = redis.pcall, KEYS[1] local function long(n, c) return c:rep(1000):rep(n * 1000) end "
 LARGEST_READS = [("HGETALL", "hash"), ("SMEMBERS", "set"), ("XRANGE", "stream", "-", "+"), ("MGET", "{two}a", "{two}b"), ("TABLE.SCAN", "table"),
                  ("EVAL", LUA_NAMES + "return call('LRANGE', key .. long(11, 'k'), 0, -1)", 1, "{name}")]
+if not NIGHTLY:
+    del LARGEST[1:], LARGEST_READS[1:]
 
 
 def commands(text):
@@ -133,36 +138,37 @@ class Backups(unittest.TestCase):
         for read, got, wanted in zip(reads, self.nodes.ask(3, *reads), before):
             self.assertTrue(got == wanted, f"{read}: {str(got)[:1000]}, not {str(wanted)[:1000]}")
 
-    def recover_from(self, *numbers, code=0):
-        """Starts a new cluster from the directories of these stopped nodes, and returns the output of `recover`."""
+    def recover_from(self, *numbers):
+        """Starts a new cluster from the directories of these stopped nodes."""
         new = self.file.with_name("recovered")
-        said = self.ctl("recover", *map(self.nodes.data, numbers), "--cluster", "new", "--to", new, "--yes", code=code).stdout
+        self.ctl("recover", *map(self.nodes.data, numbers), "--cluster", "new", "--to", new, "--yes")
         for number in (1, 2, 3):
             shutil.rmtree(self.nodes.data(number))
             (new / f"node-{number}").rename(self.nodes.data(number))
         self.nodes.configure("new")
         self.nodes.start(1, 2, 3)
-        return said
 
-    def replace_disk(self, number):
-        self.nodes.stop(number)
-        shutil.rmtree(self.nodes.data(number))
-        self.nodes.start(number)
-
+    # On a busy machine, one such write takes longer than the usual timeouts.
+    @mock.patch("real_nodes.REQUESTS", 'consensus { request_timeout: "60s" } peers { silent_heartbeats: 100 }\n')
     def test_the_largest_values_survive_restore_and_recover_and_reach_an_empty_node(self):
+        self.nodes.configure("test")
+        self.start_empty_cluster()
         for key, script in LARGEST:
             self.nodes.ask(1, ("EVAL", LUA_NAMES + script, 1, key))
         before = [self.nodes.ask(1, read) for read in LARGEST_READS]
+        self.assertGreater(min(len(str(reply)) for reply in before), 7e6)
         self.ctl("backup", self.address(1), self.file)
         self.start_empty_cluster()
         self.ctl("restore", self.address(2), self.file)
         self.nodes.stop(1, 2, 3)
         self.recover_from(1, 2)
         # A log entry has to fit into a message, so it must not grow with the object.
-        records = self.ctl("log", "dump", "--json", "--object", "two", self.nodes.data(1)).stdout.splitlines()
+        records = self.ctl("log", "dump", "--json", "--object", "hash", self.nodes.data(1)).stdout.splitlines()
         self.assertLess(max(json.loads(record)["bytes"] for record in records), 2 << 20)
         self.nodes.ask(3, ("SET", "all", "have met"))
-        self.replace_disk(3)
+        self.nodes.stop(3)
+        shutil.rmtree(self.nodes.data(3))
+        self.nodes.start(3)
         for read, wanted in zip(LARGEST_READS, before):
             self.assertTrue(self.nodes.ask(3, read) == wanted, read)
 

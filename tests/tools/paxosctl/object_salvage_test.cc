@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "absl/strings/str_split.h"
+#include "core/elements/double_buffered_engine.h"
 #include "core/model/key_table.h"
 #include "net/admin/newest_objects.h"
 #include "net/system/real_system.h"
@@ -38,14 +39,18 @@ class SalvageTest : public FolderTest, public testing::WithParamInterface<std::s
     RealShard shard(folder_);
     shard.Choose(GetParam(), 9, value);
     shard.WriteElements(GetParam(), applied, stored);
+    if (GetParam() == "m" && BytesOf(stored) > (2 << 20)) shard.AwaitMerge();
   }
 
   // Replaces `state_` by what is salvaged, and returns the losses.
-  std::string Salvage() {
+  std::string Salvage(absl::FunctionRef<void()> after_opening = [] {}) {
     CopiesOfShard copies;
     copies.push_back(*ReplicaCopy::Open(net::RealSystem().files(), folder_, NodeId(1)));
+    after_opening();
     std::string losses;
+    state_ = {};
     const absl::Status status = ForEachNewest(copies, [&](NewestObject object) {
+      if (object.name != GetParam()) return absl::OkStatus();
       EXPECT_TRUE(object.incomplete);
       state_ = {*model::DecodeObjectState(object.value->payload), object.elements};
       EXPECT_EQ(object.value->live_keys, CountKeys(state_.head).count);
@@ -56,6 +61,17 @@ class SalvageTest : public FolderTest, public testing::WithParamInterface<std::s
     });
     EXPECT_TRUE(status.ok()) << status;
     return losses;
+  }
+
+  // Returns the files that contain `text`, with its offset.
+  std::map<std::string, size_t> Find(std::string_view text) const {
+    std::map<std::string, size_t> found;
+    for (const auto& file : std::filesystem::directory_iterator(folder_)) {
+      std::ifstream in(file.path(), std::ios::binary);
+      const size_t at = std::string(std::istreambuf_iterator<char>(in), {}).find(text);
+      if (at != std::string::npos) found[file.path()] = at;
+    }
+    return found;
   }
 
   model::WholeState state_;
@@ -89,6 +105,31 @@ TEST_P(SalvageTest, AnOldCopyIsCombinedWithTheEntriesAfterAGap) {
   EXPECT_EQ(InWords(state_), R"(l = ["old", "new"])");
 }
 
+TEST_P(SalvageTest, AnOldCopyIsCombinedWithTheImportBesideIt) {
+  Do("HSET h a old b old c old");
+  const ElementBatch old = state_.elements.Batch();
+  Do("HDEL h a; HSET h b new d new");
+  Store(old, 3);
+  RealShard(folder_).WriteElements(AlternateNameOf(GetParam()), 0,
+                                   {.ops = {state_.elements.Batch().ops.front()}});
+  EXPECT_EQ(Salvage(), "h 2/3, 0 unnamed");
+  EXPECT_EQ(InWords(state_), R"(h = {b: "new", c: "old"})");
+}
+
+TEST_P(SalvageTest, KeysInAnEngineSurviveTheLossOfTheirLogEntry) {
+  Do("SET a 1; HSET h f v");
+  {
+    RealShard shard(folder_);
+    shard.WriteElements(GetParam(), 1, state_.elements.Batch());
+    shard.Promise(GetParam(), 1);
+    shard.Choose(GetParam(), 1, storage::MakeValue(1, "Damaged!"));
+    shard.Promise("other", 1);
+  }
+  for (const auto& [file, at] : Find("Damaged!")) FlipByte(file, at);
+  Salvage();
+  EXPECT_EQ(InWords(state_), R"(a = "1", h = {f: "v"})");
+}
+
 TEST_P(SalvageTest, AnObjectThatItsEngineWouldDropKeepsItsIntactElements) {
   const auto newest = [this] { return ElementBatch{.ops = {state_.elements.Batch().ops.back()}}; };
   uint64_t entry = 0;
@@ -97,36 +138,34 @@ TEST_P(SalvageTest, AnObjectThatItsEngineWouldDropKeepsItsIntactElements) {
     RealShard(folder_).WriteElements(GetParam(), ++entry, newest());
   }
   Store({}, 9);
-  for (const auto& file : std::filesystem::directory_iterator(folder_)) {
-    std::ifstream in(file.path(), std::ios::binary);
-    const size_t at = std::string(std::istreambuf_iterator<char>(in), {}).find("Damaged!");
-    if (at == std::string::npos) continue;
-    // The LSM-tree looks only at the sizes of its files when it opens.
-    GetParam() == "l" ? std::filesystem::resize_file(file.path(), at) : FlipByte(file.path(), at);
-  }
+  // The LSM-tree looks only at the sizes of its files when it opens.
+  for (const auto& [file, at] : Find("Damaged!"))
+    GetParam() == "l" ? std::filesystem::resize_file(file, at) : FlipByte(file, at);
   EXPECT_EQ(Salvage(), "h 2/3, 0 unnamed");
   EXPECT_EQ(InWords(state_), R"(h = {a: "1", c: "3"})");
 }
 
-INSTANTIATE_TEST_SUITE_P(Engines, SalvageTest, testing::Values("b", "l", "m"));
-
-using SalvageOfTablesTest = SalvageTest;
-
-TEST_P(SalvageOfTablesTest, TheElementsAroundDamagedBlocksSurvive) {
-  for (int i = 1000; i < 4000; ++i) Do("HSET h " + std::to_string(i) + " " + std::string(100, 'v'));
+// The damage comes after the engine has opened, like damage in the parts that it does not read
+// then.
+TEST_P(SalvageTest, TheElementsAroundDamagedBlocksSurvive) {
+  const std::map<int, std::string> damaged = {
+      {1000, "QWERTYUI"}, {2000, "ASDFGHJK"}, {3000, "ZXCVBNML"}};
+  for (int i = 1000; i < 4000; ++i)
+    Do("HSET h " + std::to_string(i) + " " + std::string(1000, 'v') +
+       (damaged.contains(i) ? damaged.at(i) : ""));
   Store(state_.elements.Batch(), 9);
-  for (const auto& file : std::filesystem::directory_iterator(folder_)) {
-    if (!file.path().filename().string().starts_with("lsm-0") || file.file_size() < 9000) continue;
-    for (const uint64_t offset : {uint64_t{100}, file.file_size() / 4, file.file_size() / 2})
-      FlipByte(file.path(), offset);
-  }
-  Salvage();
+  Salvage([&] {
+    for (const auto& [field, text] : damaged) {
+      for (const auto& [file, at] : Find(text)) FlipByte(file, at);
+    }
+  });
   const uint64_t left = state_.head.keys.at("h").elements;
   EXPECT_EQ(left, state_.elements.changes().size());
-  EXPECT_GE(left, 3000u - 3 * 41) << "a block has at most 41 of these elements";
+  EXPECT_LE(left, 3000u - 3);
+  EXPECT_GE(left, 3000u - 3 * 17) << "a block has at most 17 of these elements";
 }
 
-INSTANTIATE_TEST_SUITE_P(Lsm, SalvageOfTablesTest, testing::Values("l"));
+INSTANTIATE_TEST_SUITE_P(Engines, SalvageTest, testing::Values("b", "l", "m"));
 
 }  // namespace
 }  // namespace paxosstore::admin

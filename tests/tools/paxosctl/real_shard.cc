@@ -61,9 +61,16 @@ void RealShard::WriteElements(const std::string& object, uint64_t entry,
                               const ElementBatch& batch) {
   StorageEngine& engine = *stores_.engine;
   EXPECT_EQ(
-      entry == 0 ? engine.Import(object, batch, "\1") : engine.Apply(object, EntryId(entry), batch),
+      entry == 0 ? engine.Import(object, batch, "\5") : engine.Apply(object, EntryId(entry), batch),
       absl::OkStatus());
   Await([&](Done durable) { stores_.engine->Flush(std::move(durable)); });
+}
+
+void RealShard::AwaitMerge() {
+  for (bool merged = false; !merged;) {
+    merged = stores_.engine->stats().merges > 0;
+    Await([&](Done durable) { stores_.engine->Flush(std::move(durable)); });
+  }
 }
 
 void RealShard::Await(absl::FunctionRef<void(Done)> call) {

@@ -28,10 +28,13 @@ class RealShard {
   void Promise(const std::string& object, uint64_t entry);
   // The object has so many elements, durably.
   void WriteElements(const std::string& object, size_t elements);
-  // Stores `batch` durably as of `entry`, or as a piece of an unfinished import if that is 0.
+  // Stores `batch` durably as of `entry`, or, if that is 0, as a piece of an unfinished import of
+  // entry 5.
   void WriteElements(const std::string& object, uint64_t entry, const ElementBatch& batch);
   // Records durably that `entry` is chosen with `value`.
   void Choose(const std::string& object, uint64_t entry, ValuePtr value);
+  // Runs until an engine has finished a merge, durably. REQUIRES: one is due.
+  void AwaitMerge();
 
  private:
   // Runs the loop until the call has answered; the test fails if it answers with an error.

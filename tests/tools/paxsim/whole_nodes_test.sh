@@ -23,6 +23,20 @@ expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug W
   $(short_or_nightly '--time 2s' '')
 expect AndReplayed 1 'bit for bit' replay "$work/small.failure.textproto"
 
+cat >"$work/copies.textproto" <<'END'
+level: "nodes"
+repair: true
+consensus { object_max: "4KiB" }
+store { segment_size: "64KiB" }
+workload { clients: 2 think: "20ms" }
+event { at: "600ms" procedure { name: "backup" node: 1 } }
+event { at: "700ms" procedure { name: "recover" node: 1 } }
+phases { faults: "1s" grace: "500ms" calm: "200ms" }
+END
+expect AllKeysSurviveRestoreAndRecover 0 'procedure: recover' run "$work/copies.textproto"
+expect AChangedKeyIsFound 1 "the key 'op:jobs'" run "$work/copies.textproto" --bug RestoreOmitsDeliveries
+expect ARefusedRestoreIsFound 1 'would hold more than' run "$work/copies.textproto" --bug RestoreHasClientLimits
+
 cat >"$work/tls.textproto" <<'END'
 level: "nodes"
 repair: true
