@@ -74,6 +74,7 @@ add_test(NAME large_resends_test
   COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/large_values_test.py" $<TARGET_FILE:paxosstored> Resends)
 set_tests_properties(large_resends_test PROPERTIES LABELS "e2e;integration" TIMEOUT ${SECONDS_120} RUN_SERIAL TRUE
   ENVIRONMENT PAXOSSTORE_SLOWNESS=${PAXOSSTORE_SLOWNESS})
+python_test(large_object_test 180 $<TARGET_FILE:paxosstored>)
 python_test(upgrade_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
 python_test(full_disk_test 180 $<TARGET_FILE:paxosstored>)
 python_test(wrong_folders_test 180 $<TARGET_FILE:paxosstored> $<TARGET_FILE:paxosctl>)
