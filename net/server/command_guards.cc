@@ -15,9 +15,9 @@ using model::Reply;
 // Returns whether a server command may change anything that other clients see. A command that
 // readers may not run is assumed to do so, unless it is listed here.
 bool HasSharedEffect(const ServerCommand& command, const std::vector<std::string>& argv) {
-  constexpr std::string_view kHarmless[] = {"client|no-evict", "client|once", "cluster|backup",
-                                            "cluster|dump",    "config|get",  "slowlog|get",
-                                            "slowlog|len"};
+  constexpr std::string_view kHarmless[] = {"client|no-evict", "client|once",     "cluster|backup",
+                                            "cluster|dump",    "cluster|restore", "config|get",
+                                            "slowlog|get",     "slowlog|len"};
   std::string name(command.name);
   if (!command.subcommands.empty() && argv.size() > 1) name += "|" + absl::AsciiStrToLower(argv[1]);
   const CommandRights* const rights = FindCommandRights(name);
