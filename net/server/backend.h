@@ -59,7 +59,8 @@ class Backend {
   virtual void Snapshot(SnapshotFn done) = 0;
   // Receives the number of keys in the whole cluster, or nullopt if too few nodes have answered.
   using CountFn = absl::AnyInvocable<void(std::optional<uint64_t> keys) &&>;
-  virtual void CountKeys(CountFn done) = 0;
+  // Counts the keys of all objects except those in `excluded`.
+  virtual void CountKeys(std::vector<std::string> excluded, CountFn done) = 0;
   // Receives a token for CLIENT ONCE: the cluster's time in Unix microseconds, as the largest
   // Shard::Token of this node's shards. The token is 0 if the node holds no shard.
   using TokenFn = absl::AnyInvocable<void(uint64_t token) &&>;

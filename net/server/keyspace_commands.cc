@@ -6,66 +6,36 @@
 #include "net/server/flush_all.h"
 #include "net/server/outcome.h"
 #include "net/server/server_command.h"
-#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 
 using model::Reply;
 
-namespace {
-
-// Answers with `sum` plus `sign` times the number of keys in `objects`, but at least with 0.
-void AddSizes(Backend* backend, std::vector<std::string> objects, int64_t sum, int sign,
-              Answer answer) {
-  if (objects.empty()) return std::move(answer)(Reply::Integer(std::max<int64_t>(sum, 0)));
-  std::vector<Request> requests;
-  for (const std::string& object : objects)
-    requests.push_back({object, {model::CountKeysOf(object)}, {}});
-  auto add = [=, open = objects.size(), error = OptionalReply(), answer = std::move(answer)](
-                 size_t, Result result) mutable {
-    if (result.outcome == Outcome::kOk) {
-      sum += sign * result.replies.at(0).integer;
-    } else {
-      error = OutcomeError(result, backend->QuorumReachable());
-    }
-    if (--open == 0) std::move(answer)(error.value_or(Reply::Integer(std::max<int64_t>(sum, 0))));
-  };
-  SubmitAll(*backend, std::move(requests), std::move(add));
-}
-
-// Returns the objects of those databases from 1 to 15 whose keys Backend::CountKeys may include.
-std::vector<std::string> OtherDatabases(const NodeFacts& node, const BackendSnapshot& held) {
-  std::vector<std::string> objects;
-  for (uint32_t database = 1; database < kDatabases; ++database) {
-    const std::string& object = ObjectOfDatabase(database);
-    const bool may_exist =
-        node.data_formats.now >= kDataFormatOfAllDatabases || node.declarations.agreed.Uses(object);
-    // A new member may not have received the object yet.
-    if (held.databases.contains(database) ||
-        (may_exist &&
-         (node.holders.changed() || std::ranges::count(node.OrderOf(object), node.self) == 0)))
-      objects.push_back(object);
-  }
-  return objects;
-}
-
-}  // namespace
-
 // Database 0 has those keys of the cluster that are in no other database.
 OptionalReply DbSize(ServerCall& call) {
   Backend* const backend = call.core.backend;
   if (const uint32_t database = call.client.session().database; database != 0) {
-    AddSizes(backend, {ObjectOfDatabase(database)}, 0, +1, call.client.Defer());
+    const std::string& object = ObjectOfDatabase(database);
+    backend->Submit({object, {model::CountKeysOf(object)}, {}},
+                    [backend, answer = call.client.Defer()](const Result& result) mutable {
+                      std::move(answer)(result.outcome == Outcome::kOk
+                                            ? result.replies.at(0)
+                                            : OutcomeError(result, backend->QuorumReachable()));
+                    });
     return std::nullopt;
   }
-  backend->Snapshot([backend, node = &call.core.node,
-                     answer = call.client.Defer()](const BackendSnapshot& held) mutable {
-    backend->CountKeys([backend, objects = OtherDatabases(*node, held),
-                        answer = std::move(answer)](std::optional<uint64_t> keys) mutable {
-      if (!keys.has_value()) return std::move(answer)(ClusterDownError());
-      AddSizes(backend, std::move(objects), static_cast<int64_t>(*keys), -1, std::move(answer));
-    });
-  });
+  const NodeFacts& node = call.core.node;
+  std::vector<std::string> others;
+  for (uint32_t database = 1; database < kDatabases; ++database) {
+    const std::string& object = ObjectOfDatabase(database);
+    if (node.data_formats.now >= kDataFormatOfAllDatabases || node.declarations.agreed.Uses(object))
+      others.push_back(object);
+  }
+  backend->CountKeys(
+      std::move(others), [answer = call.client.Defer()](std::optional<uint64_t> keys) mutable {
+        std::move(answer)(keys.has_value() ? Reply::Integer(static_cast<int64_t>(*keys))
+                                           : ClusterDownError());
+      });
   return std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/cluster/declared_objects.h"
 #include "net/server/batch_channel.h"
+#include "net/server/submit_all.h"
 
 namespace paxosstore::net {
 
@@ -104,14 +105,36 @@ Membership MembershipOf(const ShardBackend::Slice& slice) {
   return told;
 }
 
+// Returns the number of the shard's keys outside the objects `excluded`, or nullopt unless this
+// node holds the whole shard.
+std::optional<int64_t> CountHeldKeys(const ShardBackend::Slice& slice,
+                                     const std::vector<std::string>& excluded) {
+  const Shard* const shard = slice.router->lifecycle().holder_of_all();
+  if (shard == nullptr || !shard->has_taken_over()) return std::nullopt;
+  auto keys = static_cast<int64_t>(shard->live_keys());
+  for (const std::string& object : excluded) {
+    const auto stored = slice.stores->entries->SummaryOf(object);
+    if (!stored.has_value()) continue;
+    // The replica may know of a chosen entry that its store does not show yet.
+    if (!stored->pending && !shard->IsResident(object)) {
+      keys -= stored->live_keys;
+    } else if (const ValuePtr value = shard->Inspect(object).chosen_value) {
+      keys -= value->live_keys;
+    }
+  }
+  return keys;
+}
+
 struct CountJoin {
   Backend::CountFn done;
   size_t waiting;
-  std::optional<uint64_t> sum = 0;
+  std::optional<int64_t> sum = 0;
 
-  void Take(std::optional<uint64_t> part) {
+  void Take(std::optional<int64_t> part) {
     sum = sum.has_value() && part.has_value() ? std::optional(*sum + *part) : std::nullopt;
-    if (--waiting == 0) std::move(done)(sum);
+    if (--waiting > 0) return;
+    std::move(done)(sum.has_value() ? std::optional<uint64_t>(std::max<int64_t>(*sum, 0))
+                                    : std::nullopt);
   }
 };
 
@@ -218,26 +241,33 @@ void ShardBackend::ListObjects(uint32_t shard, ListFrom from, uint32_t limit, Ob
 }
 
 // The count is known locally for a shard that this node holds completely. For the other shards it
-// comes from ListObjects.
-void ShardBackend::CountKeys(CountFn done) {
-  const auto count = [](const Slice& slice) {
-    const Shard* const shard = slice.router->lifecycle().holder_of_all();
-    const bool has_all = shard != nullptr && shard->has_taken_over();
-    return has_all ? std::optional(shard->live_keys()) : std::nullopt;
-  };
-  AskAll(count,
-         [this, done = std::move(done)](const std::vector<std::optional<uint64_t>>& known) mutable {
-           auto join = std::make_shared<CountJoin>(CountJoin{std::move(done), known.size()});
-           for (uint32_t shard = 0; shard < known.size(); ++shard) {
-             if (known[shard].has_value()) {
-               join->Take(known[shard]);
-               continue;
-             }
-             ListObjects(shard, "", 1, [join](const ObjectPage& page) {
-               join->Take(page.refused.empty() ? std::optional(page.live_keys) : std::nullopt);
-             });
-           }
-         });
+// comes from ListObjects, and the excluded objects are read separately.
+void ShardBackend::CountKeys(std::vector<std::string> excluded, CountFn done) {
+  const auto count = [excluded](const Slice& slice) { return CountHeldKeys(slice, excluded); };
+  AskAll(count, [this, excluded,
+                 done = std::move(done)](const std::vector<std::optional<int64_t>>& known) mutable {
+    std::vector<Request> reads;
+    for (const std::string& object : excluded) {
+      if (!known[ShardOf(object)].has_value())
+        reads.push_back({object, {model::CountKeysOf(object)}, {}});
+    }
+    auto join =
+        std::make_shared<CountJoin>(CountJoin{std::move(done), known.size() + reads.size()});
+    for (uint32_t shard = 0; shard < known.size(); ++shard) {
+      if (known[shard].has_value()) {
+        join->Take(known[shard]);
+        continue;
+      }
+      ListObjects(shard, "", 1, [join](const ObjectPage& page) {
+        join->Take(page.refused.empty() ? std::optional<int64_t>(page.live_keys) : std::nullopt);
+      });
+    }
+    if (reads.empty()) return;
+    SubmitAll(*this, std::move(reads), [join](size_t, const Result& result) {
+      join->Take(result.outcome == Outcome::kOk ? std::optional(-result.replies.at(0).integer)
+                                                : std::nullopt);
+    });
+  });
 }
 
 void ShardBackend::Token(TokenFn done) {

@@ -45,7 +45,7 @@ class ShardBackend : public Backend {
   void TakeStep(uint32_t shard, StepFn step,
                 absl::AnyInvocable<void(model::Reply) &&> done) override;
   void Snapshot(SnapshotFn done) override;
-  void CountKeys(CountFn done) override;
+  void CountKeys(std::vector<std::string> excluded, CountFn done) override;
   void Token(TokenFn done) override;
   void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) override;
   void StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;

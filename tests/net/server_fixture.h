@@ -75,7 +75,7 @@ class MemoryBackend : public Backend {
   void Token(TokenFn done) override {
     Answer([done = std::move(done)]() mutable { std::move(done)(1234); });
   }
-  void CountKeys(CountFn done) override {
+  void CountKeys(std::vector<std::string>, CountFn done) override {
     Snapshot([done = std::move(done)](const BackendSnapshot& snapshot) mutable {
       std::move(done)(snapshot.live_keys);
     });
