@@ -41,6 +41,9 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
     if (*alive) ReceiveFrame(from, frame);
   });
   OnMembers();
+  // A replica that has lost its list of members may find more damage before it learns that it is
+  // one of them. The loss that it still has to announce covers that damage too.
+  if (!takes_part_ && !members.generations->announced) core.seam.store->SetHooks(StoreHooks());
   reconfiguration.Start();
 }
 
@@ -91,7 +94,7 @@ void Shard::Impl::OnTurnEnd() {
 
 void Shard::Impl::OnForgotten() {
   ++core.stats.damaged_objects;
-  rejoining_.Begin();
+  if (takes_part_) rejoining_.Begin();
 }
 
 EntryStoreHooks Shard::Impl::StoreHooks() {
