@@ -1,6 +1,9 @@
 // An engine drops the objects that it finds damaged when it opens. A tool that only reads can set
 // the option `keep_damaged` instead. Such an object then looks like an unfinished import, so its
 // remains can be read, but are never taken for a complete copy.
+//
+// With that option, a forward scan of a snapshot also skips damaged blocks silently. ReadChanges
+// still reports them, also for an unfinished import.
 #ifndef PAXOSSTORE_STORAGE_DAMAGED_OBJECT_H_
 #define PAXOSSTORE_STORAGE_DAMAGED_OBJECT_H_
 

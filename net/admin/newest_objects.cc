@@ -20,7 +20,6 @@ namespace paxosstore::admin {
 namespace {
 
 constexpr size_t kNamesAtOnce = 1000;
-constexpr size_t kPieceBytes = 1 << 20;
 
 // Returns the number of different replicas of the group that have a whole copy here.
 size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {
@@ -135,7 +134,7 @@ class Finder {
     }
     if (!rests_on_nothing) {
       if (copy == nullptr) return false;
-      const absl::Status read = ReadImage(*copy, &elements);
+      const absl::Status read = ReadImage(copy->engine(), found_.name, &elements);
       if (absl::IsDataLoss(read)) return false;
       RETURN_IF_ERROR(read);
     }
@@ -152,20 +151,6 @@ class Finder {
       if (value.ok() && *value != nullptr) return *value;
     }
     return nullptr;
-  }
-
-  absl::Status ReadImage(const ReplicaCopy& copy, ElementOverlay* elements) const {
-    std::string after;
-    for (bool finished = false; !finished;) {
-      ASSIGN_OR_RETURN(StorageEngine::Changes piece,
-                       copy.engine().ReadChanges(found_.name, EntryId(), after, kPieceBytes));
-      for (StorageEngine::Change& change : piece.changes) {
-        after = change.name;
-        if (change.value.has_value()) elements->Put(change.name, *std::move(change.value));
-      }
-      finished = piece.finished;
-    }
-    return absl::OkStatus();
   }
 
   const CopiesOfShard& copies_;

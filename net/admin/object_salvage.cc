@@ -21,35 +21,26 @@
 namespace paxosstore::admin {
 namespace {
 
-// The search for the end of a damaged range varies only this many leading bytes of a name.
-constexpr size_t kProbeBytesMax = 32;
+constexpr size_t kImagePieceBytes = 1 << 20;
 
-// Copies the elements of `view` over `elements`, and skips damaged ranges. Older elements are
-// deleted where the view shows that they are gone. `progress` is that of an unfinished import.
-absl::Status CopyReadable(const ElementView& view, std::string_view progress,
+// Copies the readable elements that `engine` stores under `name` over `elements`.
+absl::Status CopyReadable(const StorageEngine& engine, const std::string& name,
                           ElementOverlay* elements) {
-  const bool has_unknown_gaps = progress.ends_with(storage::kDamagedProgress);
-  std::string unread = model::CollectionBegin(0);  // the first name after those that were copied
-  for (std::string from = unread; !from.empty();
-       from = model::PrefixEnd(from.substr(0, kProbeBytesMax))) {
-    const std::unique_ptr<ElementCursor> cursor = view.NewCursor();
-    cursor->Seek(from);
-    if (cursor->status().ok()) {
-      // The step over a damaged range may have passed intact elements too.
-      const std::unique_ptr<ElementCursor> back = view.NewCursor();
-      for (back->SeekBack(from); back->Valid() && back->name() >= unread; back->Previous())
-        elements->Put(back->name(), std::string(back->value()));
+  // Up to its first damage or the end of its import, a copy also shows which elements are deleted.
+  const std::string progress = engine.ImportProgress(name);
+  if (!progress.ends_with(storage::kDamagedProgress)) {
+    ElementOverlay intact;
+    if (ReadImage(engine, name, &intact).ok() && progress.empty()) {
+      *elements = std::move(intact);
+      return absl::OkStatus();
     }
-    for (; cursor->Valid(); cursor->Next()) {
-      if (!has_unknown_gaps) elements->DeleteRange(from, cursor->name());
-      elements->Put(cursor->name(), std::string(cursor->value()));
-      from = unread = std::string(cursor->name()) + '\0';
-    }
-    if (absl::IsDataLoss(cursor->status())) continue;
-    if (progress.empty()) elements->DeleteRange(from, {});
-    return cursor->status();
+    if (intact.changed()) elements->DeleteRange({}, intact.changes().rbegin()->first);
   }
-  return absl::OkStatus();
+  const std::unique_ptr<ElementView> view = engine.Snapshot(name);
+  const std::unique_ptr<ElementCursor> cursor = view->NewCursor();
+  for (cursor->SeekToFirst(); cursor->Valid(); cursor->Next())
+    elements->Put(cursor->name(), std::string(cursor->value()));
+  return absl::IsDataLoss(cursor->status()) ? absl::OkStatus() : cursor->status();
 }
 
 // Returns an entry that no element of an unfinished import is older than. `progress` begins with
@@ -89,8 +80,7 @@ absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* obj
       object->value = remains.value;
     }
     for (const auto& [engine, stored_as] : remains.stored) {
-      RETURN_IF_ERROR(CopyReadable(*engine->Snapshot(stored_as), engine->ImportProgress(stored_as),
-                                   &object->elements));
+      RETURN_IF_ERROR(CopyReadable(*engine, stored_as, &object->elements));
     }
     object->entry = entry;
   }
@@ -140,6 +130,21 @@ void RebuildKeys(NewestObject* object, bool head_is_current) {
 }
 
 }  // namespace
+
+absl::Status ReadImage(const StorageEngine& engine, std::string_view object,
+                       ElementOverlay* elements) {
+  std::string after;
+  for (bool finished = false; !finished;) {
+    ASSIGN_OR_RETURN(StorageEngine::Changes piece,
+                     engine.ReadChanges(object, EntryId(), after, kImagePieceBytes));
+    for (StorageEngine::Change& change : piece.changes) {
+      after = change.name;
+      if (change.value.has_value()) elements->Put(change.name, *std::move(change.value));
+    }
+    finished = piece.finished;
+  }
+  return absl::OkStatus();
+}
 
 absl::Status ApplyEffects(const Value& value, ElementOverlay* elements) {
   ASSIGN_OR_RETURN(const ElementBatch batch, DecodeElementBatch(value.effects));

@@ -12,6 +12,9 @@
 
 namespace paxosstore::admin {
 
+// Adds all elements of `object` to `elements`. Stops with DataLoss at the first damage.
+absl::Status ReadImage(const StorageEngine& engine, std::string_view object,
+                       ElementOverlay* elements);
 // Applies the changes of the log entry `value` to `elements`.
 absl::Status ApplyEffects(const Value& value, ElementOverlay* elements);
 

@@ -31,7 +31,8 @@ absl::StatusOr<bool> BitcaskEngine::Get(std::string_view object, std::string_vie
 
 std::unique_ptr<ElementView> BitcaskEngine::Snapshot(std::string_view object) const {
   const Object& existing = Existing(object);
-  return std::make_unique<bitcask::Snapshot>(existing.index, existing.version, &reader_);
+  return std::make_unique<bitcask::Snapshot>(existing.index, existing.version, &reader_,
+                                             loaded_.keeps_damaged);
 }
 
 EntryId BitcaskEngine::ChangesKnownSince(std::string_view object) const {

@@ -24,6 +24,7 @@ class Loader {
     const engine_log::Options log = LogOptions(options_);
     ASSIGN_OR_RETURN(Inventory inventory, engine_log::TakeInventory(disk_, log));
     FindHints(inventory);
+    loaded_.keeps_damaged = options_.keep_damaged;
     loaded_.next = inventory.next;
     loaded_.segments = std::make_unique<Segments>(disk_, log, std::move(inventory));
     Segments::Table& table = loaded_.segments->table();

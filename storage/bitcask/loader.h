@@ -24,6 +24,8 @@ struct Loaded {
   SegmentNumber next;
   Hints hints;
   std::vector<std::string> given_up;  // objects
+  // True if damaged objects were kept (BitcaskOptions::keep_damaged).
+  bool keeps_damaged = false;
 };
 
 absl::StatusOr<Loaded> Load(Disk* disk, const BitcaskOptions& options, Directory* directory);

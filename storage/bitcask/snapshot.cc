@@ -8,8 +8,13 @@ namespace {
 // While its snapshot lives, no element leaves the index: only the iterator may go stale.
 class Cursor : public ElementCursor {
  public:
-  Cursor(const ElementIndex* index, Version version, const ValueReader* reader, bool raw)
-      : names_(index->names()), version_(version), reader_(reader), raw_(raw) {}
+  Cursor(const ElementIndex* index, Version version, const ValueReader* reader, bool raw,
+         bool skips_damage)
+      : names_(index->names()),
+        version_(version),
+        reader_(reader),
+        raw_(raw),
+        skips_damage_(skips_damage) {}
 
   void SeekToFirst() override { Forward(names_.begin()); }
   void SeekToLast() override { Backward(names_.end()); }
@@ -39,7 +44,9 @@ class Cursor : public ElementCursor {
     element_ = *at;
     status_ = removed_ ? absl::OkStatus() : reader_->Read(element_->name(), *state, &value_);
     if (!status_.ok()) element_ = nullptr;
-    return true;
+    if (!skips_damage_ || !absl::IsDataLoss(status_)) return true;
+    status_ = absl::OkStatus();
+    return false;
   }
   void Forward(Iterator at) {
     element_ = nullptr;
@@ -58,7 +65,7 @@ class Cursor : public ElementCursor {
   const ElementIndex::Names& names_;
   const Version version_;
   const ValueReader* const reader_;
-  const bool raw_;
+  const bool raw_, skips_damage_;
   bool removed_ = false;
   Iterator at_;
   uint64_t changes_ = 0;
@@ -69,11 +76,13 @@ class Cursor : public ElementCursor {
 
 }  // namespace
 
-Snapshot::Snapshot(std::shared_ptr<ElementIndex> index, Version version, const ValueReader* reader)
+Snapshot::Snapshot(std::shared_ptr<ElementIndex> index, Version version, const ValueReader* reader,
+                   bool skips_damage)
     : index_(std::move(index)),
       version_(version),
       reader_(reader),
-      pin_(reader->segments()->Pin()) {
+      pin_(reader->segments()->Pin()),
+      skips_damage_(skips_damage) {
   index_->Hold(version_);
 }
 
@@ -92,11 +101,11 @@ absl::StatusOr<bool> Snapshot::Get(std::string_view name, std::string* value) co
 }
 
 std::unique_ptr<ElementCursor> Snapshot::NewCursor() const {
-  return std::make_unique<Cursor>(index_.get(), version_, reader_, /*raw=*/false);
+  return std::make_unique<Cursor>(index_.get(), version_, reader_, /*raw=*/false, skips_damage_);
 }
 
 std::unique_ptr<ElementCursor> Snapshot::NewRawCursor() const {
-  return std::make_unique<Cursor>(index_.get(), version_, reader_, /*raw=*/true);
+  return std::make_unique<Cursor>(index_.get(), version_, reader_, /*raw=*/true, skips_damage_);
 }
 
 }  // namespace paxosstore::storage::bitcask

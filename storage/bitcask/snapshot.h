@@ -15,7 +15,8 @@ namespace paxosstore::storage::bitcask {
 
 class Snapshot : public ElementView {
  public:
-  Snapshot(std::shared_ptr<ElementIndex> index, Version version, const ValueReader* reader);
+  Snapshot(std::shared_ptr<ElementIndex> index, Version version, const ValueReader* reader,
+           bool skips_damage);
   ~Snapshot() override;
   absl::StatusOr<bool> Get(std::string_view name, std::string* value) const override;
   std::unique_ptr<ElementCursor> NewCursor() const override;
@@ -26,6 +27,7 @@ class Snapshot : public ElementView {
   const Version version_;
   const ValueReader* const reader_;
   const uint64_t pin_;
+  const bool skips_damage_;  // whether cursors pass over damaged values
 };
 
 }  // namespace paxosstore::storage::bitcask

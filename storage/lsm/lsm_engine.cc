@@ -189,7 +189,9 @@ absl::StatusOr<bool> LsmEngine::Get(std::string_view object, std::string_view na
 }
 
 std::unique_ptr<ElementView> LsmEngine::Snapshot(std::string_view object) const {
-  return std::make_unique<lsm::Snapshot>(impl_->core.SnapshotOf(object, impl_->StateOf(object)));
+  lsm::SnapshotState state = impl_->core.SnapshotOf(object, impl_->StateOf(object));
+  state.skips_damage = impl_->core.options.keep_damaged;
+  return std::make_unique<lsm::Snapshot>(std::move(state));
 }
 
 absl::StatusOr<StorageEngine::Changes> LsmEngine::ReadChanges(std::string_view object,

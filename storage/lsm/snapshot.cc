@@ -137,19 +137,22 @@ std::unique_ptr<RecordCursor> Snapshot::NewRecordCursor(EntryId changed_after) c
   for (const auto& memtable : state_.memtables) {
     children.push_back(memtable->NewCursor(Family::kElements, state_.upto));
   }
+  const auto add = [&](std::vector<TablePtr> tables) {
+    const auto ignore = [](const TableInfo&, const KeyInterval&) {};
+    children.push_back(
+        state_.skips_damage
+            ? std::make_unique<TableCursor>(state_.cache, std::move(tables), OnGap(ignore))
+            : std::make_unique<TableCursor>(state_.cache, std::move(tables), changed_after));
+  };
   const std::string end = PrefixEnd(state_.prefix);
   for (uint32_t i = 0; i < kLevels; ++i) {
     std::vector<TablePtr> tables =
         state_.version->Overlapping(Family::kElements, i, state_.prefix, end);
     std::erase_if(tables, [this](const TablePtr& table) { return !state_.MayCount(*table); });
     if (i == 0) {
-      for (TablePtr& table : tables) {
-        children.push_back(std::make_unique<TableCursor>(
-            state_.cache, std::vector<TablePtr>{std::move(table)}, changed_after));
-      }
+      for (TablePtr& table : tables) add({std::move(table)});
     } else if (!tables.empty()) {
-      children.push_back(
-          std::make_unique<TableCursor>(state_.cache, std::move(tables), changed_after));
+      add(std::move(tables));
     }
   }
   if (children.size() == 1) return std::move(children.front());

@@ -25,6 +25,7 @@ struct SnapshotState {
   std::string prefix;  // of the object's keys
   BatchSeq cleared;
   std::shared_ptr<const RangeDeletes> ranges;  // null: none
+  bool skips_damage = false;                   // whether cursors pass over damaged blocks
 
   // Whether the record is neither cleared nor in a deleted range. The record may be a deletion.
   bool Counts(std::string_view name, const RecordView& record) const;

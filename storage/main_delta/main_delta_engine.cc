@@ -143,7 +143,7 @@ absl::StatusOr<bool> MainDeltaEngine::Get(std::string_view object, std::string_v
 
 std::unique_ptr<ElementView> MainDeltaEngine::Snapshot(std::string_view object) const {
   const ObjectTable& table = Existing(object);
-  return std::make_unique<TableView>(table.main, table.Layers());
+  return std::make_unique<TableView>(table.main, table.Layers(), options_.keep_damaged);
 }
 
 // --- Copying ---

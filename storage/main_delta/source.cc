@@ -35,11 +35,14 @@ class LayerSource : public Source {
 // A position is a run, a block of it and an element of that; the block is held in memory.
 class MainSource : public Source {
  public:
-  explicit MainSource(const MainPart* main) : main_(main) {}
+  MainSource(const MainPart* main, bool skips_damage) : main_(main), skips_damage_(skips_damage) {}
 
   void SeekForward(std::string_view name) override {
     if (!Begin()) return;
-    if (!LoadRun(main_->RunOf(name)) || !LoadBlock(BlockOf(*index_, name))) return;
+    if (!LoadRun(main_->RunOf(name)) || !LoadBlock(BlockOf(*index_, name))) {
+      if (SkipsFailure()) NextBlock();
+      return;
+    }
     const std::optional<size_t> at = block_->LowerBound(name);
     if (!at.has_value()) return Fail(run().Malformed(block_at_));
     at_ = *at;
@@ -90,6 +93,7 @@ class MainSource : public Source {
     if (index.ok()) {
       index_ = *index;
     } else {
+      index_ = nullptr;
       Fail(index.status());
     }
     return index.ok();
@@ -113,10 +117,21 @@ class MainSource : public Source {
     valid_ = true;
   }
 
+  // Returns true, and clears the error, if the source has met damage that it has to pass over.
+  bool SkipsFailure() {
+    if (!skips_damage_ || !absl::IsDataLoss(status_)) return false;
+    status_ = absl::OkStatus();
+    return true;
+  }
   void NextBlock() {
+    do {
+      TryNextBlock();
+    } while (SkipsFailure());
+  }
+  void TryNextBlock() {
     valid_ = false;
     size_t next = block_at_ + 1;
-    if (next == index_->size()) {
+    if (index_ == nullptr || next == index_->size()) {
       if (run_at_ + 1 == main_->runs.size() || !LoadRun(run_at_ + 1)) return;
       next = 0;
     }
@@ -141,6 +156,7 @@ class MainSource : public Source {
   }
 
   const MainPart* const main_;
+  const bool skips_damage_;
   size_t run_at_ = 0;
   const RunIndex* index_ = nullptr;
   size_t block_at_ = 0;
@@ -154,8 +170,8 @@ class MainSource : public Source {
 
 }  // namespace
 
-std::unique_ptr<Source> NewMainSource(const MainPart* main) {
-  return std::make_unique<MainSource>(main);
+std::unique_ptr<Source> NewMainSource(const MainPart* main, bool skips_damage) {
+  return std::make_unique<MainSource>(main, skips_damage);
 }
 
 std::unique_ptr<Source> NewLayerSource(const DeltaLayer* layer) {

@@ -33,8 +33,9 @@ class Source {
   virtual absl::Status status() const = 0;
 };
 
-// A source must not outlive its argument.
-std::unique_ptr<Source> NewMainSource(const MainPart* main);
+// A source must not outlive its argument. With `skips_damage`, it passes over damaged runs and
+// blocks when it moves forward.
+std::unique_ptr<Source> NewMainSource(const MainPart* main, bool skips_damage = false);
 std::unique_ptr<Source> NewLayerSource(const DeltaLayer* layer);
 
 }  // namespace paxosstore::storage::main_delta

@@ -12,7 +12,8 @@ class TableCursor : public ElementCursor {
  public:
   TableCursor(const TableView* view, bool raw) : layers_(view->layers()), raw_(raw) {
     static const MainPart kEmpty;
-    sources_.push_back(NewMainSource(view->main() == nullptr ? &kEmpty : view->main().get()));
+    sources_.push_back(NewMainSource(view->main() == nullptr ? &kEmpty : view->main().get(),
+                                     view->skips_damage()));
     for (const auto& layer : layers_) sources_.push_back(NewLayerSource(layer.get()));
   }
 

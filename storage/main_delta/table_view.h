@@ -21,8 +21,8 @@ const DeltaLayer::Ranges::value_type* HiddenBy(const DeltaLayers& layers, size_t
 
 class TableView : public ElementView {
  public:
-  TableView(MainPartPtr main, DeltaLayers layers)
-      : main_(std::move(main)), layers_(std::move(layers)) {}
+  TableView(MainPartPtr main, DeltaLayers layers, bool skips_damage = false)
+      : main_(std::move(main)), layers_(std::move(layers)), skips_damage_(skips_damage) {}
 
   [[nodiscard]] absl::StatusOr<bool> Get(std::string_view name, std::string* value) const override;
   std::unique_ptr<ElementCursor> NewCursor() const override;
@@ -30,10 +30,12 @@ class TableView : public ElementView {
 
   const MainPartPtr& main() const { return main_; }
   const DeltaLayers& layers() const { return layers_; }
+  bool skips_damage() const { return skips_damage_; }
 
  private:
   const MainPartPtr main_;
   const DeltaLayers layers_;
+  const bool skips_damage_;
 };
 
 }  // namespace paxosstore::storage::main_delta
