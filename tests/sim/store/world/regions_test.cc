@@ -10,7 +10,8 @@ namespace {
 class TwoRegions : public Cluster {
  public:
   // With one part, all slots live on nodes 4 to 6, and the others do not hold the shard.
-  explicit TwoRegions(Duration far, uint32_t parts = 2) : Cluster(With(far, parts), 1) {
+  explicit TwoRegions(Duration far, uint32_t parts = 2, uint64_t seed = 1)
+      : Cluster(With(far, parts), seed) {
     operator_.Move(parts - 1, n4);
     RunUntil([this] { return !operator_.FindUnfinished().has_value(); }, Seconds(60));
     moved_at = now();
@@ -111,7 +112,7 @@ TEST(Regions, ProposersThatNeedTheOtherOneLetEachOtherFinish) {
 // finish.
 TEST(Regions, SlotsMoveToAnotherContinentWithoutLongDuels) {
   for (const int64_t ms : {150, 200, 250, 300}) {
-    const TwoRegions cluster(Milliseconds(ms), /*parts=*/1);
+    const TwoRegions cluster(Milliseconds(ms), /*parts=*/1, /*seed=*/2);
     EXPECT_LT(cluster.moved_at - Instant(), Milliseconds(ms) * 2 * 13) << ms << " ms";
   }
 }

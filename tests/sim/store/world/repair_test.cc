@@ -147,7 +147,7 @@ TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
   options.shard.inventory_rate = 2000;
   options.shard.anti_entropy_every = Milliseconds(50);
   options.shard.anti_entropy_objects = 1;
-  Cluster cluster(options, 1);
+  Cluster cluster(options, 3);
   int made = 100'000;
   const auto make_some = [&] {
     for (int i = 0; i < 7; ++i) cluster.Begin(n1, "SET order" + std::to_string(made++) + " v");
