@@ -102,7 +102,7 @@ class Shard final : public ShardService {
   // simulator calls this after each event of the shard. It changes nothing that the shard acts on.
   void CheckInvariants();
 
-  // For the simulator's checks: returns the object's log state as this replica knows it, without
+  // Returns the object's log state as this replica knows it, without
   // asking other replicas.
   LogState Inspect(const std::string& object) const;
   // For the simulator's checks: an object's elements (hash fields, table rows and the like) in the
@@ -113,7 +113,7 @@ class Shard final : public ShardService {
     std::vector<StorageEngine::Change> elements;
   };
   Elements InspectElements(const std::string& object) const;
-  // For diagnostics: whether the object is in memory now.
+  // Returns whether the object is in memory now.
   bool IsResident(const std::string& object) const;
 
  private:
