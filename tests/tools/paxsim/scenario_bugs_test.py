@@ -42,7 +42,7 @@ CASES = [
     ("NoJointQuorum", "zone_fails_while_slots_move", 1),
     ("OpenedEarly", "failing_syncs", 1),
     ("OwnerNeverYields", "hot_key", 1),
-    ("PatienceGrowsForEver", "regressions/forwarded_request_ends_in_time", 129),
+    ("PatienceGrowsForEver", "regressions/forwarded_request_ends_in_time", 5),
     ("PromiseNotLive", "cleaning_under_crashes", 1),
     ("ReceiptKeepsCount", "consumer_groups", 1),
     ("RecoverBlamesIdleNode", "whole_nodes", 219),
