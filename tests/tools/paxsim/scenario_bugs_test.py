@@ -43,6 +43,7 @@ CASES = [
     ("OpenedEarly", "failing_syncs", 1),
     ("OwnerNeverYields", "hot_key", 1),
     ("PatienceGrowsForEver", "regressions/forwarded_request_ends_in_time", 5),
+    ("RecoverKeepsCounts", "regressions/recover_without_elements", 5),
     ("PromiseNotLive", "cleaning_under_crashes", 1),
     ("ReceiptKeepsCount", "consumer_groups", 1),
     ("RecoverBlamesIdleNode", "whole_nodes", 219),
