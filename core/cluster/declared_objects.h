@@ -15,7 +15,7 @@ namespace paxosstore {
 
 // Databases have the numbers 0 to 15, as in Redis.
 inline constexpr uint32_t kDatabases = 16;
-// The first data format in which each of the databases 1 to 15 is an object without a declaration.
+// From this data format on, each of the databases 1 to 15 is one object, even if not declared.
 inline constexpr uint32_t kDataFormatOfAllDatabases = 15;
 
 // Returns the name of the object that holds `database`. Database 0 uses it only if it is declared.

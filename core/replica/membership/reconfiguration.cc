@@ -276,7 +276,7 @@ void Reconfiguration::Adopt(const Configuration& newer) {
     if (!raised.ok()) return core_->Fail(std::move(raised));
   }
   const bool waits_with_empty_disk = own != nullptr && !is_member() && generations.blank != 0;
-  // A generation other than the first one of a member belongs to a replacement of the added disk.
+  // A member is added with its first generation. A later one means that its disk was replaced.
   const auto is_first = [](Generation generation) {
     return generation.value() % FirstGeneration(ConfigurationId(1)).value() == 0;
   };

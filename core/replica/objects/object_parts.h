@@ -45,7 +45,7 @@ struct Copying {
   uint64_t fallback_round = 0;
   // True if this replica had lost the elements, and has so far copied only an outdated version.
   bool restores = false;
-  // If an import has filled the disk, the delay before the next one, and the end of that delay.
+  // An import that filled the disk is retried at `import_at`, after a back-off of `import_delay`.
   Duration import_delay = {};
   Instant import_at = Instant{INT64_MIN};
 };

@@ -64,7 +64,7 @@ class FencingMonitor final : public Monitor {
     const uint32_t disk = world_.host(hop.from, hop.shard).disk_number();
     const uint32_t owner =
         disks_.try_emplace({hop.from, hop.shard, vote.generation}, disk).first->second;
-    // Without repair there are no generations, and a majority that loses data may forget one.
+    // Generations are unique only if repair is enabled and a majority of the disks is undamaged.
     if (owner == disk || !world_.options().store.repair || !world_.majority_undamaged()) return;
     FailSend(world_, kFencingName, hop,
              "votes with its disk " + std::to_string(disk) + " under generation " +

@@ -127,8 +127,8 @@ void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario) {
   scenario->fault_time = at - Instant() + Seconds(1);
 }
 
-// Collections are too large to be copied in memory, and a copy outlasts the next fault. So several
-// replicas are behind at once when a disk is lost.
+// Draws a run in which collections are copied in small pieces, so slowly that the next fault comes
+// first. Several replicas are then out of date when a disk is lost.
 void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
   WorldOptions& world = scenario->world;
