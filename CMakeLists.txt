@@ -9,7 +9,7 @@ include(Warnings)       # paxosstore::warnings: the warning flags that all our t
 include(ProtobufTarget) # paxosstore_protobuf(): generated code as a target of its own
 include(Dependencies)   # Abseil, Boost, Protocol Buffers, test libraries
 include(Headers)        # paxosstore_precompile(): precompiled common headers
-include(Library)        # paxosstore_library(): a library, and its variant with planted bugs
+include(Library)        # paxosstore_library(): a static library with our warnings
 include(Commit)         # paxosstore_commit(): records the commit that a binary is built from
 include(EmbedText)      # paxosstore_embed_text(): embeds files in a binary as strings
 include(Jemalloc)       # paxosstore_use_jemalloc(): a faster allocator

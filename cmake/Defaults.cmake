@@ -7,6 +7,10 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/lib")
 
 option(PAXOSSTORE_TESTS "Build the tests" ON)
+option(PAXOSSTORE_PLANTED_BUGS "Compile the planted bugs in, so that paxsim and the tests can switch them on" OFF)
+if(PAXOSSTORE_PLANTED_BUGS)
+  add_compile_definitions(PAXOSSTORE_PLANTED_BUGS)
+endif()
 
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE RelWithDebInfo)
@@ -48,6 +52,5 @@ endif()
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 include_directories("${CMAKE_SOURCE_DIR}")
 
-# A static library does not wait for the libraries that it links. So a binary with planted bugs is built without the
-# ordinary variants of its libraries.
+# A static library does not wait for the libraries that it links.
 set(CMAKE_OPTIMIZE_DEPENDENCIES ON)

@@ -11,4 +11,3 @@ add_subdirectory(node)
 add_subdirectory(admin)
 # The server answers /stopz with the code of `paxosctl health`, whose library is defined after its own.
 target_link_libraries(net_server PRIVATE net_admin)
-target_link_libraries(net_server_planted PRIVATE net_admin_planted)

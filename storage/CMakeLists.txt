@@ -11,7 +11,7 @@ add_subdirectory(lsm)
 add_subdirectory(inspect)
 
 # The entry point of storage/: this library opens a shard's stores on a Disk.
-paxosstore_library(storage PLANTED
-  PLANTED_SOURCES open.cc stores.cc
+paxosstore_library(storage
+  SOURCES open.cc stores.cc
   LINK storage_engines storage_bitcask storage_lsm storage_main_delta storage_entries storage_log core_elements
     core_runtime)

@@ -1,6 +1,5 @@
-paxosstore_library(net_client PLANTED
-  SOURCES resp_client.cc tcp_stream.cc
-  PLANTED_SOURCES store_client.cc
+paxosstore_library(net_client
+  SOURCES resp_client.cc store_client.cc tcp_stream.cc
   LINK core_files core_model core_runtime core_streams net_resp net_tls_stream paxosstore::hiredis absl::status absl::statusor absl::strings)
 paxosstore_protobuf(net_etcd_proto etcd.proto)
 paxosstore_library(net_etcd

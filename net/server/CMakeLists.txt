@@ -1,14 +1,14 @@
 paxosstore_library(net_password_hash SOURCES password_hash.cc LINK core_streams absl::statusor crypt)
-paxosstore_library(net_server PLANTED
-  SOURCES admission.cc backup_commands.cc byte_queue.cc client_commands.cc cluster_commands.cc command_commands.cc
-          config_commands.cc command_rights.cc connection_login.cc figures.cc flush_all.cc info.cc key_walk.cc
-          keyspace_commands.cc legacy_relay.cc login_budget.cc member_commands.cc metrics.cc monitoring.cc object_walk.cc
-          outbox.cc outcome.cc page_selector.cc reach.cc scan_cursor.cc script_cache.cc script_commands.cc
-          server_command_table.cc shard_backend.cc slow_log.cc subscribers.cc subscriptions.cc users.cc
-          channel_commands.cc command_guards.cc connection_blocking.cc count_sync.cc remote_counts.cc
-          cluster_view.cc command_stats.cc connection_stats.cc metrics_page.cc metrics_text.cc stop_check.cc
-  PLANTED_SOURCES connection.cc connection_drain.cc connection_output.cc fan_out.cc inbox.cc key_commands.cc key_scan.cc
-          keyless_scripts.cc node_facts.cc permissions.cc relay.cc readiness.cc reply_queue.cc server.cc server_command.cc submit_all.cc
-          script_messages.cc transaction.cc transaction_commands.cc connection_commands.cc user_limits.cc count_feed.cc publish.cc
+paxosstore_library(net_server
+  SOURCES admission.cc backup_commands.cc byte_queue.cc channel_commands.cc client_commands.cc cluster_commands.cc
+    cluster_view.cc command_commands.cc command_guards.cc command_rights.cc command_stats.cc config_commands.cc connection.cc
+    connection_blocking.cc connection_commands.cc connection_drain.cc connection_login.cc connection_output.cc
+    connection_stats.cc count_feed.cc count_sync.cc fan_out.cc figures.cc flush_all.cc inbox.cc info.cc key_commands.cc
+    key_scan.cc key_walk.cc keyless_scripts.cc keyspace_commands.cc legacy_relay.cc login_budget.cc member_commands.cc
+    metrics.cc metrics_page.cc metrics_text.cc monitoring.cc node_facts.cc object_walk.cc outbox.cc outcome.cc
+    page_selector.cc permissions.cc publish.cc reach.cc readiness.cc relay.cc remote_counts.cc reply_queue.cc scan_cursor.cc
+    script_cache.cc script_commands.cc script_messages.cc server.cc server_command.cc server_command_table.cc shard_backend.cc
+    slow_log.cc stop_check.cc submit_all.cc subscribers.cc subscriptions.cc transaction.cc transaction_commands.cc
+    user_limits.cc users.cc
   LINK core_forward core_model core_replica core_streams net_password_hash net_resp net_transport storage_engines absl::btree
           absl::flat_hash_map absl::str_format absl::strings Boost::headers spdlog::spdlog)

@@ -1,4 +1,3 @@
-paxosstore_library(net_transport PLANTED
-  SOURCES link.cc tcp_network.cc
-  PLANTED_SOURCES bootstrap.cc cluster_secret.cc handshake.cc incoming.cc outgoing.cc
+paxosstore_library(net_transport
+  SOURCES bootstrap.cc cluster_secret.cc handshake.cc incoming.cc link.cc outgoing.cc tcp_network.cc
   LINK core_base core_runtime core_streams core_wire net_tls absl::strings paxosstore::sodium spdlog::spdlog)

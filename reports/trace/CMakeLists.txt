@@ -10,7 +10,7 @@ paxosstore_embed_text(OUT "${out}/script.cc" NAME kTraceScript SCRIPT FILES ${sc
 paxosstore_embed_text(OUT "${out}/style.cc" NAME kTraceStyle FILES page.css)
 paxosstore_embed_text(OUT "${out}/body.cc" NAME kTraceBody FILES body.html)
 
-paxosstore_library(reports_trace PLANTED
+paxosstore_library(reports_trace
   SOURCES note_ends.cc page.cc perfetto.cc trace_events.cc trace_json.cc trace_words.cc
     "${out}/script.cc" "${out}/style.cc" "${out}/body.cc"
   LINK reports sim_trace nlohmann_json::nlohmann_json absl::flat_hash_map absl::str_format absl::strings)

@@ -1,5 +1,5 @@
 # A linearizability checker for any sequential specification. It does not depend on the store.
-paxosstore_library(sim_check PLANTED
+paxosstore_library(sim_check
   SOURCES chain_monitor.cc columns.cc drawing.cc legal_answers.cc register_check.cc register_evidence.cc register_history.cc
     register_steps.cc search.cc shown_text.cc usefulness.cc wrong_part.cc
   LINK absl::flat_hash_map absl::function_ref)

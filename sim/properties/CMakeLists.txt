@@ -1,5 +1,5 @@
-# The generators do not need a Sim, so the store uses them too, with and without its planted bugs.
-paxosstore_library(sim_generators PLANTED
+# The generators do not need a Sim, so the store uses them too.
+paxosstore_library(sim_generators
   SOURCES generators.cc
   LINK sim_faults rapidcheck)
 paxosstore_library(sim_properties

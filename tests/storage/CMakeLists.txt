@@ -2,7 +2,7 @@ add_subdirectory(bitcask)
 add_subdirectory(engine_log)
 add_subdirectory(lsm)
 add_subdirectory(main_delta)
-paxosstore_library(storage_machine PLANTED
+paxosstore_library(storage_machine
   SOURCES log_image.cc machine.cc model_run.cc
   LINK storage sim_base)
 
@@ -14,7 +14,7 @@ paxosstore_test(storage_test
 paxosstore_test(storage_crash_model_test SOURCES crash_model_test.cc
   LIBRARIES storage_machine rapidcheck LABELS property storage)
 paxosstore_test(storage_planted_bugs_test SOURCES planted_bugs_test.cc
-  LIBRARIES storage_machine_planted LABELS property storage)
+  LIBRARIES storage_machine LABELS property storage)
 paxosstore_test(storage_posix_store_test SOURCES posix_store_test.cc
   LIBRARIES storage_machine storage_posix net_asio LABELS unit storage)
 paxosstore_test(engine_space_test SOURCES engine_space_test.cc removed_elements_test.cc

@@ -15,7 +15,7 @@ install(FILES server/paxosstored.service DESTINATION /lib/systemd/system ${serve
 set(tools COMPONENT tools EXCLUDE_FROM_ALL)
 install(TARGETS paxosctl DESTINATION bin ${tools})
 install(DIRECTORY ../monitoring DESTINATION share/paxosstore ${tools} PATTERN *.md EXCLUDE)
-install(TARGETS paxsim paxsim_planted paxsim-guest paxsim-machine DESTINATION lib/paxosstore ${tools})
+install(TARGETS paxsim paxsim-guest paxsim-machine DESTINATION lib/paxosstore ${tools})
 install(FILES tools.lintian-overrides DESTINATION share/lintian/overrides RENAME paxosstore-tools ${tools})
 
 # Installs the files that match the patterns, at any depth, under the paths that they have in the source tree.

@@ -29,10 +29,8 @@ int main(int argc, char** argv) {
   StoreHooks hooks(invocation);
   const Program program{invocation.program, &hooks.subject(), &hooks};
   AddRun(line, program);
-#ifndef PAXOSSTORE_PLANTED_BUGS
   AddReal(line, invocation);
   AddCalibrate(line);
-#endif
   AddCampaign(line, program);
   AddMerge(line, program);
   AddCompare(line, program);
@@ -42,9 +40,7 @@ int main(int argc, char** argv) {
   AddDebug(line, program);
   AddBugs(line, invocation);
   AddExplore(line, invocation);
-#ifndef PAXOSSTORE_PLANTED_BUGS
   AddCheck(line);
-#endif
   line.Footer(
       "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file, 3 undecided "
       "(check),\n125 this build cannot run the file (replay), 128 + N ended early by signal N.");

@@ -1,7 +1,7 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
 set(gdb_script "${CMAKE_CURRENT_BINARY_DIR}/gdb_script.cc")
 paxosstore_embed_text(OUT "${gdb_script}" NAME kGdbScript FILES gdb_printers.py gdb_stops.py)
-paxosstore_library(paxsim_commands PLANTED
+paxosstore_library(paxsim_commands
   SOURCES compare_command.cc
     failure_files.cc hooks.cc main.cc replay_command.cc run_command.cc run_flags.cc shrink_command.cc trace_output.cc
     campaign/campaign_command.cc campaign/flags.cc campaign/kept_failures.cc campaign/merge_command.cc campaign/runner.cc

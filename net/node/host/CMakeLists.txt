@@ -1,3 +1,3 @@
-paxosstore_library(net_shard_host PLANTED
+paxosstore_library(net_shard_host
   SOURCES shard_host.cc
   LINK core_forward core_replica storage)

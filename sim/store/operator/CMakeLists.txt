@@ -1,4 +1,4 @@
-paxosstore_library(sim_store_operator PLANTED
+paxosstore_library(sim_store_operator
   SOURCES backups.cc cluster_changes.cc data_folders.cc drain_check.cc full_disk.cc key_batch.cc key_space.cc machine_setup.cc
     node_control.cc node_requests.cc operator_desk.cc passwords.cc procedure_steps.cc procedures.cc readiness_probes.cc restarts.cc slot_holders.cc
     tls_changes.cc

@@ -1,4 +1,4 @@
-paxosstore_library(sim_oracles PLANTED
+paxosstore_library(sim_oracles
   SOURCES complete_listing.cc pipeline_order.cc transactions.cc waiters_wake.cc
     budgets.cc convergence.cc exactly_once.cc health.cc names.cc no_gap.cc requests_end.cc right_to_stall.cc chosen_agreement.cc chosen_kept.cc
     durable_before_visible.cc ledger.cc one_value_per_ballot.cc promises_monotone.cc report.cc skips.cc state_book.cc

@@ -1,3 +1,3 @@
-paxosstore_library(sim_probe PLANTED
+paxosstore_library(sim_probe
   SOURCES crash_image.cc damage_probe.cc engine_probe.cc image_damage.cc image_disk.cc image_recovery.cc power_cut_probe.cc
   LINK sim_world storage)

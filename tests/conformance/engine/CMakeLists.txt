@@ -1,6 +1,6 @@
 # What every engine must do (core/elements/storage_engine.h). An engine's test binary is one file that defines
 # FixtureUnderTest(), and the suite: see README.md.
-paxosstore_library(engine_suite PLANTED
+paxosstore_library(engine_suite
   SOURCES copy_run.cc engine_check.cc engine_machine.cc engine_run.cc truth.cc
   LINK core_elements sim_base)
 # With precompiled headers g++ 12 warns falsely about what it inlines here.

@@ -1,4 +1,3 @@
-# The cluster of logs is compiled into each binary that uses it: one of them has the planted bugs compiled in.
 set(PAXOSLOG_CLUSTER cluster.cc log_disk.cc oracle.cc schedule.cc show.cc)
 
 paxosstore_test(core_paxoslog_test
@@ -9,5 +8,5 @@ paxosstore_test(core_paxoslog_test
 
 paxosstore_test(core_paxoslog_planted_test
   SOURCES ${PAXOSLOG_CLUSTER} planted_bugs_test.cc
-  LIBRARIES core_paxoslog_planted
+  LIBRARIES core_paxoslog
   LABELS property)

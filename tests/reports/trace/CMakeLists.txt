@@ -22,5 +22,5 @@ foreach(name IN ITEMS page_browser_test program_browser_test)
   set_tests_properties(trace_${name} PROPERTIES LABELS "unit;reports" TIMEOUT ${SECONDS_300} SKIP_RETURN_CODE 77)
 endforeach()
 # One case draws a real run.
-add_dependencies(tests_reports paxsim_planted)
-set_property(TEST trace_page_browser_test APPEND PROPERTY ENVIRONMENT PAXSIM_PLANTED=$<TARGET_FILE:paxsim_planted>)
+add_dependencies(tests_reports paxsim)
+set_property(TEST trace_page_browser_test APPEND PROPERTY ENVIRONMENT PAXSIM=$<TARGET_FILE:paxsim>)

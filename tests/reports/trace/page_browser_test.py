@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Trace pages in headless Chromium, by keyboard and mouse: page_browser_test.py WRITE_TRACE_PAGES. Exit code 77: no browser.
 
-The environment variable PAXSIM_PLANTED is the path of that program.
+The environment variable PAXSIM is the path of that program.
 """
 
 import os
@@ -75,7 +75,7 @@ class OpeningTest(PageTest):
         scenario = os.path.join(self.folder.name, "nine.textproto")
         with open(scenario, "w", encoding="utf-8") as file:
             file.write("cluster { nodes: 9 }")
-        ran = subprocess.run([os.environ["PAXSIM_PLANTED"], "run", scenario, "--seed", "1", "--bug", "AcceptNotSynced", "--trace",
+        ran = subprocess.run([os.environ["PAXSIM"], "run", scenario, "--seed", "1", "--bug", "AcceptNotSynced", "--trace",
                               os.path.join(self.folder.name, "nine.html")], capture_output=True, text=True, check=False)
         self.assertEqual(ran.returncode, 1, ran.stdout + ran.stderr)
         self.open("nine")

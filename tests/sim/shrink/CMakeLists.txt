@@ -5,4 +5,4 @@ paxosstore_test(sim_minimise_test
 # With planted bugs there is something to shrink.
 paxosstore_test(sim_shrink_test
   SOURCES shrink_test.cc
-  LIBRARIES sim_store_subject_planted LABELS scenario)
+  LIBRARIES sim_store_subject LABELS scenario)

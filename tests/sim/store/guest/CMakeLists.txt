@@ -10,7 +10,7 @@ add_dependencies(sim_guest_test paxsim-guest silent_guest)
 # This build has a bug, and the other one, which the nodes begin with, has none.
 paxosstore_test(sim_two_builds_test
   SOURCES two_builds_test.cc
-  LIBRARIES scenarios_planted sim_guest_planted sim_store_run_planted LABELS scenario)
+  LIBRARIES scenarios sim_guest sim_store_run LABELS scenario)
 add_executable(older_guest older_guest.cc)
 target_link_libraries(older_guest PRIVATE sim_guest)
 target_compile_definitions(sim_two_builds_test PRIVATE

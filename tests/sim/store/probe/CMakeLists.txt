@@ -3,4 +3,4 @@ paxosstore_test(sim_probe_test
   LIBRARIES sim_probe sim_workload LABELS scenario)
 paxosstore_test(sim_probed_bugs_test
   SOURCES planted_bugs_test.cc
-  LIBRARIES sim_store_run_planted LABELS scenario)
+  LIBRARIES sim_store_run LABELS scenario)

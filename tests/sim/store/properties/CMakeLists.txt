@@ -7,4 +7,4 @@ add_test(NAME sim_properties_nightly CONFIGURATIONS Nightly WORKING_DIRECTORY "$
 set_tests_properties(sim_properties_nightly PROPERTIES LABELS "nightly;property;sim" TIMEOUT ${SECONDS_1800})
 paxosstore_test(sim_shrinking_test
   SOURCES generators.cc shrinking_test.cc
-  LIBRARIES sim_generators_planted sim_store_run_planted rapidcheck LABELS property)
+  LIBRARIES sim_generators sim_store_run rapidcheck LABELS property)

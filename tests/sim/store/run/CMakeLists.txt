@@ -5,8 +5,8 @@ paxosstore_test(sim_run_test
 # What only the simulation build has.
 paxosstore_test(sim_run_planted_test
   SOURCES buggify_test.cc end_phases_test.cc sometimes_test.cc
-  LIBRARIES sim_store_run_planted LABELS scenario)
+  LIBRARIES sim_store_run LABELS scenario)
 
 paxosstore_test(sim_self_test
   SOURCES self_test.cc
-  LIBRARIES sim_store_run_planted LABELS scenario)
+  LIBRARIES sim_store_run LABELS scenario)

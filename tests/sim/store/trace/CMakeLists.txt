@@ -6,4 +6,4 @@ paxosstore_test(sim_trace_test
 # Failures are made by planted bugs.
 paxosstore_test(sim_trace_failures_test
   SOURCES failure_recorder_test.cc
-  LIBRARIES sim_store_run_planted LABELS scenario)
+  LIBRARIES sim_store_run LABELS scenario)
