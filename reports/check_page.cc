@@ -7,9 +7,9 @@
 #include "reports/render.h"
 #include "reports/time_line_svg.h"
 #include "reports/units.h"
-#include "sim/check/columns.h"
-#include "sim/check/drawing.h"
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/columns.h"
+#include "sim/lib/check/drawing.h"
+#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::reports {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/evidence.h"
-#include "sim/check/search.h"
+#include "sim/lib/check/evidence.h"
+#include "sim/lib/check/search.h"
 
 namespace paxosstore::reports {
 

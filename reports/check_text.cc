@@ -1,8 +1,8 @@
 #include "reports/check_text.h"
 
 #include "reports/units.h"
-#include "sim/check/drawing.h"
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/drawing.h"
+#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -5,7 +5,7 @@
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "core/base/check.h"
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/run/run_result.h"
+#include "sim/lib/run/run_result.h"
 
 namespace paxosstore::reports {
 

@@ -6,8 +6,8 @@
 #include <numeric>
 
 #include "reports/render.h"
-#include "sim/check/columns.h"
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/columns.h"
+#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::reports {
 

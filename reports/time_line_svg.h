@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/check/evidence.h"
+#include "sim/lib/check/evidence.h"
 
 namespace paxosstore::reports {
 

@@ -5,11 +5,11 @@
 #include "absl/strings/str_split.h"
 #include "core/model/command_table.h"
 #include "scenarios/bind.h"
-#include "sim/store/faults/store_faults.h"
-#include "sim/store/mistakes/mistakes.h"
-#include "sim/store/operator/procedures.h"
+#include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/nodes/mistakes/mistakes.h"
+#include "sim/store/nodes/operator/procedures.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/store_purposes.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::scenarios {
 namespace {

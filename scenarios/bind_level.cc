@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "scenarios/bind.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::scenarios {
 namespace {

@@ -4,7 +4,7 @@
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
 #include "scenarios/loader.h"
-#include "sim/store/workload/lua_clients.h"
+#include "sim/store/clients/workload/lua_clients.h"
 
 namespace paxosstore::scenarios {
 

@@ -11,10 +11,10 @@
 #include "net/node/settings/shard_settings.h"
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/oracles/ledger.h"
 #include "sim/store/run/end_phases.h"
-#include "sim/store/workload/commands/forms.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore::scenarios {

@@ -9,15 +9,15 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/kernel/judge.h"
-#include "sim/run/subject.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/lib/run/subject.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
 
 inline constexpr char kFailureEnding[] = ".failure.textproto";
 
-// The contents of a stored failure: a sim::FailureCase (sim/run/subject.h) of the store.
+// The contents of a stored failure: a sim::FailureCase (sim/lib/run/subject.h) of the store.
 struct FailureFile {
   sim::Scenario scenario;
   uint64_t seed = 0;

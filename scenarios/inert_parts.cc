@@ -8,8 +8,8 @@
 #include "absl/strings/str_join.h"
 #include "net/node/settings/units.h"
 #include "scenarios/bind.h"
+#include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/oracles/names.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::scenarios {
 namespace {

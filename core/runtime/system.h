@@ -1,6 +1,6 @@
 // The operating system as one process sees it. Part of the seam. A whole program, such as the node
 // or the operator's tool, is a function of this interface, so it runs unchanged on a real machine
-// (net/system) and on a simulated one (sim/system). Any thread may call these functions.
+// (net/system) and on a simulated one (sim/lib/system). Any thread may call these functions.
 #ifndef PAXOSSTORE_CORE_RUNTIME_SYSTEM_H_
 #define PAXOSSTORE_CORE_RUNTIME_SYSTEM_H_
 

@@ -1,6 +1,6 @@
 // The cryptography of TLS, as functions from bytes to bytes. Part of the seam: a real process uses
-// OpenSSL (net/asio), and a simulated one a deterministic model (sim/system). Nothing here does any
-// input or output; net/tls/tls_stream.h runs a session over a Stream.
+// OpenSSL (net/asio), and a simulated one a deterministic model (sim/lib/system). Nothing here does
+// any input or output; net/tls/tls_stream.h runs a session over a Stream.
 #ifndef PAXOSSTORE_CORE_RUNTIME_TLS_H_
 #define PAXOSSTORE_CORE_RUNTIME_TLS_H_
 

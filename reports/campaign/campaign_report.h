@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/campaign/catalogue.h"
-#include "sim/campaign/run_record.h"
-#include "sim/campaign/wait_row.h"
+#include "sim/lib/campaign/catalogue.h"
+#include "sim/lib/campaign/run_record.h"
+#include "sim/lib/campaign/wait_row.h"
 
 namespace paxosstore::reports {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/campaign/run_record.h"
+#include "sim/lib/campaign/run_record.h"
 
 namespace paxosstore::reports {
 

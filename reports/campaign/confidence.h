@@ -1,10 +1,10 @@
-// Puts the bounds of sim/campaign/statistics.h into words.
+// Puts the bounds of sim/lib/campaign/statistics.h into words.
 #ifndef PAXOSSTORE_REPORTS_CAMPAIGN_CONFIDENCE_H_
 #define PAXOSSTORE_REPORTS_CAMPAIGN_CONFIDENCE_H_
 
 #include <string>
 
-#include "sim/campaign/statistics.h"
+#include "sim/lib/campaign/statistics.h"
 
 namespace paxosstore::reports {
 

@@ -6,8 +6,8 @@
 
 #include "absl/strings/str_format.h"
 #include "reports/campaign/outputs.h"
-#include "sim/campaign/campaign.h"
-#include "sim/shrink/signature.h"
+#include "sim/lib/campaign/campaign.h"
+#include "sim/lib/shrink/signature.h"
 
 namespace paxosstore::paxsim {
 

@@ -6,7 +6,7 @@
 #include "reports/campaign/json.h"
 #include "reports/campaign/junit.h"
 #include "reports/campaign/page.h"
-#include "sim/os/replace_file.h"
+#include "sim/lib/os/replace_file.h"
 
 namespace paxosstore::paxsim {
 

@@ -16,7 +16,7 @@
 #include "reports/render.h"
 #include "reports/text_summary.h"
 #include "reports/units.h"
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::reports {
 

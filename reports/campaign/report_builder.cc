@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "absl/strings/str_format.h"
-#include "sim/campaign/campaign.h"
-#include "sim/shrink/failure_case.h"
+#include "sim/lib/campaign/campaign.h"
+#include "sim/lib/shrink/failure_case.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -11,7 +11,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/status/status.h"
 #include "reports/campaign/campaign_report.h"
-#include "sim/campaign/header.h"
+#include "sim/lib/campaign/header.h"
 
 namespace paxosstore::paxsim {
 

@@ -7,10 +7,10 @@
 #include "absl/strings/str_join.h"
 #include "reports/campaign/outputs.h"
 #include "scenarios/writer.h"
-#include "sim/campaign/digest.h"
-#include "sim/campaign/one_run.h"
-#include "sim/store/subject/store_case.h"
-#include "sim/store/subject/store_catalogue.h"
+#include "sim/lib/campaign/digest.h"
+#include "sim/lib/campaign/one_run.h"
+#include "sim/store/run/subject/store_case.h"
+#include "sim/store/run/subject/store_catalogue.h"
 
 namespace paxosstore::paxsim {
 namespace {

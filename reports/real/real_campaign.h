@@ -9,7 +9,7 @@
 #include "absl/status/status.h"
 #include "reports/campaign/report_builder.h"
 #include "sim/store/real/run.h"
-#include "sim/store/subject/named_scenario.h"
+#include "sim/store/run/subject/named_scenario.h"
 
 namespace paxosstore::paxsim {
 

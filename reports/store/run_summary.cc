@@ -7,7 +7,7 @@
 #include "reports/text_summary.h"
 #include "sim/store/oracles/names.h"
 #include "sim/store/run/code_points.h"
-#include "sim/store/subject/store_case.h"
+#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/trace/trace.h"
+#include "sim/lib/trace/trace.h"
 
 namespace paxosstore::reports {
 

@@ -8,7 +8,7 @@
 #include "reports/trace/trace_json.h"
 #include "reports/trace/trace_words.h"
 #include "reports/units.h"
-#include "sim/trace/trace_lines.h"
+#include "sim/lib/trace/trace_lines.h"
 
 namespace paxosstore::reports {
 

@@ -11,7 +11,7 @@
 
 #include <string>
 
-#include "sim/trace/trace.h"
+#include "sim/lib/trace/trace.h"
 
 namespace paxosstore::reports {
 

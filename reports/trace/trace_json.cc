@@ -11,7 +11,7 @@
 #include "reports/render.h"
 #include "reports/trace/note_ends.h"
 #include "reports/trace/trace_words.h"
-#include "sim/trace/story.h"
+#include "sim/lib/trace/story.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -5,13 +5,13 @@
 // "texts"; index 0 is the empty text. An object is its index, or -1. Times are in nanoseconds.
 // Every time and event number in a list is the difference to the previous row. An end is the
 // difference to the beginning, or -1 if there is none. Ends and states are the numbers of their
-// enums, in the order of sim/trace/trace.h. script/data.js reads all this.
+// enums, in the order of sim/lib/trace/trace.h. script/data.js reads all this.
 #ifndef PAXOSSTORE_REPORTS_TRACE_TRACE_JSON_H_
 #define PAXOSSTORE_REPORTS_TRACE_TRACE_JSON_H_
 
 #include <string>
 
-#include "sim/trace/trace.h"
+#include "sim/lib/trace/trace.h"
 
 namespace paxosstore::reports {
 

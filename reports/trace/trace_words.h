@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/trace/trace.h"
+#include "sim/lib/trace/trace.h"
 
 namespace paxosstore::reports {
 

@@ -11,8 +11,8 @@
 #include "core/runtime/disk.h"
 #include "gtest/gtest.h"
 #include "net/asio/asio_executor.h"
-#include "sim/disk/sim_disk.h"
-#include "sim/kernel/sim_executor.h"
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/kernel/sim_executor.h"
 #include "storage/posix/posix_disk.h"
 
 namespace paxosstore {

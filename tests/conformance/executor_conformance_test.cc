@@ -9,7 +9,7 @@
 #include "gtest/gtest.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/system_clock.h"
-#include "sim/kernel/sim_executor.h"
+#include "sim/lib/kernel/sim_executor.h"
 
 namespace paxosstore {
 namespace {

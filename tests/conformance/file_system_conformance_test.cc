@@ -10,7 +10,7 @@
 
 #include "core/runtime/files.h"
 #include "net/system/real_system.h"
-#include "sim/system/computer.h"
+#include "sim/lib/system/computer.h"
 
 namespace paxosstore {
 namespace {

@@ -2,7 +2,7 @@
 #include <string>
 
 #include "absl/functional/function_ref.h"
-#include "sim/network/sim_network.h"
+#include "sim/lib/network/sim_network.h"
 #include "tests/conformance/network_conformance.h"
 
 namespace paxosstore {

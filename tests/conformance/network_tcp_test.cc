@@ -15,7 +15,7 @@
 #include "net/asio/system_random.h"
 #include "net/system/real_system.h"
 #include "net/transport/tcp_network.h"
-#include "sim/network/sim_network.h"
+#include "sim/lib/network/sim_network.h"
 #include "tests/conformance/network_conformance.h"
 
 namespace paxosstore {

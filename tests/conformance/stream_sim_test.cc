@@ -1,9 +1,9 @@
 // The suite of stream_conformance.h in a process of a simulated machine.
 #include <functional>
 
-#include "sim/machines/simulation.h"
-#include "sim/system/computer.h"
-#include "sim/system/sim_tls.h"
+#include "sim/lib/machines/simulation.h"
+#include "sim/lib/system/computer.h"
+#include "sim/lib/system/sim_tls.h"
 #include "tests/conformance/stream_conformance.h"
 
 namespace paxosstore {

@@ -10,9 +10,9 @@
 
 #include "core/model/command_table.h"
 #include "net/resp/reply_parser.h"
-#include "sim/kernel/sim_clock.h"
-#include "sim/store/reference/reference.h"
-#include "sim/store/workload/command_maker.h"
+#include "sim/lib/kernel/sim_clock.h"
+#include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/model/reference/reference.h"
 #include "tests/differential/redis_process.h"
 
 namespace paxosstore::sim {

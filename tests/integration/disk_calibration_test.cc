@@ -1,12 +1,12 @@
 // A real file system and the simulated disk after power cuts. Skipped where mounts are not allowed.
-#include "sim/calibrate/disk_calibration.h"
+#include "sim/store/real/calibrate/disk_calibration.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 
-#include "sim/calibrate/play_sources.h"
-#include "sim/calibrate/volume.h"
+#include "sim/store/real/calibrate/play_sources.h"
+#include "sim/store/real/calibrate/volume.h"
 
 namespace paxosstore::paxsim::calibrate {
 namespace {

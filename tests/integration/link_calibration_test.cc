@@ -2,8 +2,8 @@
 // namespaces are not allowed.
 #include <gtest/gtest.h>
 
-#include "sim/calibrate/link_trial.h"
-#include "sim/calibrate/possible_fates.h"
+#include "sim/store/real/calibrate/link_trial.h"
+#include "sim/store/real/calibrate/possible_fates.h"
 
 namespace paxosstore::paxsim::calibrate {
 namespace {

@@ -13,8 +13,8 @@
 #include "scenarios/chance.h"
 #include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
+#include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/oracles/names.h"
-#include "sim/store/workload/commands/forms.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -103,7 +103,7 @@ TEST(Documents, TheTableOfOraclesHasTheNamesThatAScenarioMayUse) {
   }
   // The oracles of whole nodes are described in their own folders.
   std::ostringstream of_nodes;
-  for (const std::string folder : {"clients", "mistakes", "nodes", "operator"})
+  for (const std::string folder : {"clients", "nodes", "nodes/mistakes", "nodes/operator"})
     of_nodes << std::ifstream("sim/store/" + folder + "/README.md").rdbuf();
   for (const std::string& name : sim::OracleNames()) {
     EXPECT_TRUE(documented.erase(name) > 0 || of_nodes.str().find(name) != std::string::npos)

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <vector>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "tests/nightly/nightly.h"
 #include "tests/storage/model_run.h"
 #include "tests/storage/random_commands.h"

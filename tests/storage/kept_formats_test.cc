@@ -11,9 +11,9 @@
 #include <string>
 
 #include "absl/strings/escaping.h"
-#include "sim/disk/sim_disk.h"
-#include "sim/kernel/sim_executor.h"
-#include "sim/store/replica/small_engines.h"
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/shards/small_engines.h"
 #include "storage/log/file_format.h"
 #include "storage/stores.h"
 #include "tests/storage/machine.h"

@@ -10,8 +10,8 @@
 
 #include "absl/status/status.h"
 #include "core/paxoslog/entry_store.h"
-#include "sim/disk/sim_disk.h"
-#include "sim/kernel/sim_executor.h"
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/kernel/sim_executor.h"
 #include "storage/options.h"
 
 namespace paxosstore::storage {

@@ -16,8 +16,8 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/kernel/counts.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/counts.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore {
 

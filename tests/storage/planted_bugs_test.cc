@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/base/planted_bug.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "tests/storage/model_run.h"
 #include "tests/storage/planted_bug_harness.h"
 #include "tests/storage/random_commands.h"

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "tests/storage/model_run.h"
 
 namespace paxosstore::storage {

@@ -11,14 +11,14 @@ _DATA = (*_CORE, "core/elements", "core/model")
 _PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
 _CONTEXT = (*_PEERS, "core/replica/protocol", "core/replica/context")
 _ELEMENTS = (*_CONTEXT, "core/replica/objects", "core/replica/elements")
-_KERNEL = ("core/base", "core/runtime", "sim/kernel")
-_MACHINES = (*_KERNEL, "sim/network", "sim/disk", "sim/machines")
-_RUN = (*_MACHINES, "sim/faults", "sim/trace", "sim/run")
-_LIBRARY = (*_RUN, "sim/streams", "sim/shrink", "sim/check", "sim/process", "sim/test")
+_KERNEL = ("core/base", "core/runtime", "sim/lib/kernel")
+_MACHINES = (*_KERNEL, "sim/lib/network", "sim/lib/disk", "sim/lib/machines")
+_RUN = (*_MACHINES, "sim/lib/faults", "sim/lib/trace", "sim/lib/run")
+_LIBRARY = (*_RUN, "sim/lib/streams", "sim/lib/shrink", "sim/lib/check", "sim/lib/process", "sim/lib/test")
 _SIM = ("core", "storage", "sim")
 # These folders use processes, sockets or real time. Within sim/, only a layer that names one of them may include it.
-_OUTSIDE_RUNS = ("sim/os", "sim/campaign", "sim/store/subject", "sim/store/bugs", "sim/store/real", "sim/calibrate")
-_CAMPAIGN = (*_RUN, "sim/check", "sim/os", "sim/shrink", "sim/campaign")
+_OUTSIDE_RUNS = ("sim/lib/os", "sim/lib/campaign", "sim/store/run/subject", "sim/store/run/bugs", "sim/store/real", "sim/store/real/calibrate")
+_CAMPAIGN = (*_RUN, "sim/lib/check", "sim/lib/os", "sim/lib/shrink", "sim/lib/campaign")
 _REPORTS = tuple(f"reports/{name}.h" for name in ("embedded_text", "html", "render", "text_summary", "units"))
 MAY_INCLUDE = {
     "core/base": (),
@@ -48,35 +48,35 @@ MAY_INCLUDE = {
     "net/node/host": ("core", "storage"),
     "net/node/settings": ("core", "storage"),
     # These parts of the simulator know nothing of PaxosStore.
-    "sim/kernel": _KERNEL,
-    "sim/network": _KERNEL,
-    "sim/disk": _KERNEL,
-    "sim/machines": _MACHINES,
-    "sim/streams": _MACHINES,
-    "sim/faults": _MACHINES,
-    "sim/trace": _RUN,
-    "sim/run": _RUN,
-    "sim/shrink": _RUN,
-    "sim/process": (*_RUN, "sim/streams"),
-    "sim/system": (*_RUN, "sim/streams", "sim/process"),
-    "sim/test": _LIBRARY,
-    "sim/posix": _LIBRARY,
-    "sim/properties": _LIBRARY,
-    "sim/include": (*_LIBRARY, "sim/properties"),
-    "sim/check": ("core/base",),
-    "sim/os": ("core/base", "core/runtime"),
-    "sim/campaign": (*_RUN, "sim/os"),
+    "sim/lib/kernel": _KERNEL,
+    "sim/lib/network": _KERNEL,
+    "sim/lib/disk": _KERNEL,
+    "sim/lib/machines": _MACHINES,
+    "sim/lib/streams": _MACHINES,
+    "sim/lib/faults": _MACHINES,
+    "sim/lib/trace": _RUN,
+    "sim/lib/run": _RUN,
+    "sim/lib/shrink": _RUN,
+    "sim/lib/process": (*_RUN, "sim/lib/streams"),
+    "sim/lib/system": (*_RUN, "sim/lib/streams", "sim/lib/process"),
+    "sim/lib/test": _LIBRARY,
+    "sim/lib/posix": _LIBRARY,
+    "sim/lib/properties": _LIBRARY,
+    "sim/include": (*_LIBRARY, "sim/lib/properties"),
+    "sim/lib/check": ("core/base",),
+    "sim/lib/os": ("core/base", "core/runtime"),
+    "sim/lib/campaign": (*_RUN, "sim/lib/os"),
     "sim": ("core", "storage"),
-    "sim/store/replica": ("core", "storage", "sim", "net/node/host"),
-    "sim/store/guest": ("core", "storage", "sim", "net/node/settings"),
+    "sim/store/shards": ("core", "storage", "sim", "net/node/host"),
+    "sim/store/shards/guest": ("core", "storage", "sim", "net/node/settings"),
     # The judge of whole nodes knows their configuration format and RESP, and none of their code.
     "sim/store/nodes": (*_SIM, "net/node/config.pb.h", "net/node/settings"),
     "sim/store/clients": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
-    "sim/store/operator": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
-    "sim/store/subject": (*_SIM, "sim/os", "sim/campaign"),
-    "sim/store/bugs": (*_SIM, "sim/os", "sim/campaign", "sim/store/subject"),
-    "sim/store/real": (*_SIM, "sim/os", "sim/campaign", "net"),
-    "sim/calibrate": (*_SIM, "sim/os", "sim/store/real", "net"),
+    "sim/store/nodes/operator": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
+    "sim/store/run/subject": (*_SIM, "sim/lib/os", "sim/lib/campaign"),
+    "sim/store/run/bugs": (*_SIM, "sim/lib/os", "sim/lib/campaign", "sim/store/run/subject"),
+    "sim/store/real": (*_SIM, "sim/lib/os", "sim/lib/campaign", "net"),
+    "sim/store/real/calibrate": (*_SIM, "sim/lib/os", "sim/store/real", "net"),
     "scenarios": ("core", "storage", "net", "sim"),
     "reports": ("core", "storage", "net", "sim", "scenarios"),
     "reports/trace": (*_RUN, "reports"),
@@ -139,17 +139,17 @@ class IndependentReference:
     about = "the reference model and the checker of histories use no evaluation code of core/model"
 
     # The model may use only the standard library and the plain data of a reply. The checker also reads commands.
-    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/store/reference/\w+\.h"|"core/model/reply\.h"')
+    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/store/model/reference/\w+\.h"|"core/model/reply\.h"')
     _CHECKER_MAY_INCLUDE = re.compile(r'"core/model/(reply|command|command_table)\.h"|"(?!core/model/).*"|<.*>')
     # The allowed headers also declare these evaluation functions, so calls to them are checked separately.
     _EVALUATES = re.compile(r"\b(Evaluate|ContentOf|RemoveExpired|Bulks|FirstBulk)\s*\(|(->|\.)evaluate\b")
-    _ADVICE = "a mistake in shared code would be on both sides of the comparison: write it anew in sim/store/reference"
+    _ADVICE = "a mistake in shared code would be on both sides of the comparison: write it anew in sim/store/model/reference"
 
     def check(self, tree):
         for path in tree.cpp("sim"):
-            if not path.startswith(("sim/store/reference/", "sim/store/history/", "sim/check/")) or "/export/" in path:
+            if not path.startswith(("sim/store/model/reference/", "sim/store/model/history/", "sim/lib/check/")) or "/export/" in path:
                 continue
-            allowed = self._MODEL_MAY_INCLUDE if path.startswith("sim/store/reference/") else self._CHECKER_MAY_INCLUDE
+            allowed = self._MODEL_MAY_INCLUDE if path.startswith("sim/store/model/reference/") else self._CHECKER_MAY_INCLUDE
             for number, line in tree.lines(path):
                 include = re.match(r'\s*#\s*include\s*([<"][^>"]+[>"])', line)
                 if include and not allowed.fullmatch(include.group(1)):

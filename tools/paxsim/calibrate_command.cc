@@ -8,12 +8,12 @@
 
 #include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
-#include "sim/calibrate/disk_calibration.h"
-#include "sim/calibrate/link_trial.h"
-#include "sim/calibrate/play_sources.h"
-#include "sim/calibrate/possible_fates.h"
-#include "sim/calibrate/volume.h"
-#include "sim/os/host.h"
+#include "sim/lib/os/host.h"
+#include "sim/store/real/calibrate/disk_calibration.h"
+#include "sim/store/real/calibrate/link_trial.h"
+#include "sim/store/real/calibrate/play_sources.h"
+#include "sim/store/real/calibrate/possible_fates.h"
+#include "sim/store/real/calibrate/volume.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "sim/check/formats/edn.h"
-#include "sim/check/formats/formats.h"
-#include "sim/check/register_check.h"
-#include "sim/check/register_evidence.h"
-#include "sim/check/register_steps.h"
+#include "sim/lib/check/formats/edn.h"
+#include "sim/lib/check/formats/formats.h"
+#include "sim/lib/check/register_check.h"
+#include "sim/lib/check/register_evidence.h"
+#include "sim/lib/check/register_steps.h"
 
 namespace paxosstore::paxsim {
 namespace {

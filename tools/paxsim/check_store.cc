@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "sim/store/history/file/history_file.h"
-#include "sim/store/history/history_evidence.h"
-#include "sim/store/history/linearizability.h"
+#include "sim/store/model/history/file/history_file.h"
+#include "sim/store/model/history/history_evidence.h"
+#include "sim/store/model/history/linearizability.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "absl/strings/numbers.h"
 #include "reports/store/dump/node_text.h"
-#include "sim/kernel/check_guard.h"
-#include "sim/trace/story_text.h"
+#include "sim/lib/kernel/check_guard.h"
+#include "sim/lib/trace/story_text.h"
 
 namespace paxosstore::paxsim {
 

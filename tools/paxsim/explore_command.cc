@@ -8,7 +8,7 @@
 #include "net/console/progress_line.h"
 #include "reports/units.h"
 #include "scenarios/schedule_file.h"
-#include "sim/os/host.h"
+#include "sim/lib/os/host.h"
 #include "sim/store/explore/explorer.h"
 #include "tools/paxsim/commands.h"
 

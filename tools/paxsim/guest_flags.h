@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "sim/store/guest/guests.h"
+#include "sim/store/shards/guest/guests.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {

@@ -1,12 +1,12 @@
 // paxsim-guest: runs simulated nodes in a separate process, for the simulator of another build. See
-// sim/store/guest/README.md.
+// sim/store/shards/guest/README.md.
 #include <unistd.h>
 
 #include <cstdio>
 #include <string_view>
 
 #include "net/node/version.h"
-#include "sim/store/guest/guest_node.h"
+#include "sim/store/shards/guest/guest_node.h"
 
 int main(int argc, char** argv) {
   if (argc > 1) {

@@ -3,8 +3,8 @@
 #include <cstdio>
 
 #include "core/base/status_macros.h"
-#include "sim/store/history/export/export.h"
-#include "sim/store/history/file/history_file.h"
+#include "sim/store/model/history/export/export.h"
+#include "sim/store/model/history/file/history_file.h"
 #include "tools/paxsim/commands.h"
 
 namespace paxosstore::paxsim {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/store/history/recorded_history.h"
+#include "sim/store/model/history/recorded_history.h"
 #include "tools/command_line/command_line.h"
 
 namespace paxosstore::paxsim {

@@ -5,7 +5,7 @@
 #include <cstring>
 #include <string>
 
-#include "sim/os/program.h"
+#include "sim/lib/os/program.h"
 #include "sim/store/run/planted.h"
 #include "tools/paxsim/commands.h"
 

@@ -10,7 +10,7 @@
 #include "reports/campaign/outputs.h"
 #include "reports/real/real_campaign.h"
 #include "reports/real/summary.h"
-#include "sim/os/program.h"
+#include "sim/lib/os/program.h"
 #include "sim/store/real/machines.h"
 #include "sim/store/real/run.h"
 #include "tools/paxsim/commands.h"

@@ -7,7 +7,7 @@
 
 #include "core/base/status_macros.h"
 #include "scenarios/loader.h"
-#include "sim/os/program.h"
+#include "sim/lib/os/program.h"
 
 namespace paxosstore::paxsim {
 namespace {

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/store/bugs/canary.h"
+#include "sim/store/run/bugs/canary.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/dump_output.h"
 #include "tools/paxsim/history_output.h"

@@ -8,7 +8,7 @@
 #include "scenarios/failure_file.h"
 #include "scenarios/writer.h"
 #include "sim/store/run/code_points.h"
-#include "sim/store/subject/store_case.h"
+#include "sim/store/run/subject/store_case.h"
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/scenario_files.h"
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/run/subject.h"
+#include "sim/lib/run/subject.h"
 
 namespace paxosstore::paxsim {
 

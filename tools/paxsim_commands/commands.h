@@ -8,8 +8,8 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "sim/campaign/exit_codes.h"
-#include "sim/run/subject.h"
+#include "sim/lib/campaign/exit_codes.h"
+#include "sim/lib/run/subject.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxsim_commands/hooks.h"
 

@@ -14,7 +14,7 @@
 #include "core/base/shell_quoted.h"
 #include "core/base/status_macros.h"
 #include "reports/campaign/comparison.h"
-#include "sim/campaign/results_file.h"
+#include "sim/lib/campaign/results_file.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/run_flags.h"
 

@@ -13,7 +13,7 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_format.h"
 #include "reports/embedded_text.h"
-#include "sim/os/program.h"
+#include "sim/lib/os/program.h"
 #include "tools/paxsim_commands/failure_files.h"
 #include "tools/paxsim_commands/version.h"
 

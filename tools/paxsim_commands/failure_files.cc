@@ -9,8 +9,8 @@
 
 #include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
-#include "sim/os/host.h"
-#include "sim/os/replace_file.h"
+#include "sim/lib/os/host.h"
+#include "sim/lib/os/replace_file.h"
 #include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {

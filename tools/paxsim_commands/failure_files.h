@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "sim/shrink/shrink.h"
+#include "sim/lib/shrink/shrink.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/time_limit.h"
 

@@ -1,4 +1,4 @@
-"""The gdb commands of `paxsim debug`, which stop at the functions of sim/kernel/breakpoints.h."""
+"""The gdb commands of `paxsim debug`, which stop at the functions of sim/lib/kernel/breakpoints.h."""
 
 import re
 

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "sim/campaign/campaign.h"
-#include "sim/campaign/header.h"
-#include "sim/run/case.h"
+#include "sim/lib/campaign/campaign.h"
+#include "sim/lib/campaign/header.h"
+#include "sim/lib/run/case.h"
 #include "tools/command_line/command_line.h"
 
 namespace paxosstore::paxsim {

@@ -4,13 +4,13 @@
 
 #include <string>
 
-#include "sim/run/subject.h"
+#include "sim/lib/run/subject.h"
 
 namespace paxosstore::paxsim {
 
 // Parses the arguments, runs `run`, `campaign`, `merge`, `replay` or `shrink` on the cases of
-// `subject`, and returns the exit code (sim/campaign/exit_codes.h). `about` is the first paragraph
-// of --help.
+// `subject`, and returns the exit code (sim/lib/campaign/exit_codes.h). `about` is the first
+// paragraph of --help.
 int RunCommands(int argc, char** argv, const sim::Subject& subject, const std::string& about);
 
 }  // namespace paxosstore::paxsim

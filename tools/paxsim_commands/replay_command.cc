@@ -6,9 +6,9 @@
 
 #include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
-#include "sim/os/host.h"
-#include "sim/shrink/failure_case.h"
-#include "sim/shrink/neighbours.h"
+#include "sim/lib/os/host.h"
+#include "sim/lib/shrink/failure_case.h"
+#include "sim/lib/shrink/neighbours.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/failure_files.h"
 #include "tools/paxsim_commands/run_flags.h"

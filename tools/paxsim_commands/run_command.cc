@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/campaign/other_process.h"
+#include "sim/lib/campaign/other_process.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/run_flags.h"
 #include "tools/paxsim_commands/trace_output.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/run/subject.h"
+#include "sim/lib/run/subject.h"
 #include "tools/command_line/command_line.h"
 
 namespace paxosstore::paxsim {

@@ -1,7 +1,7 @@
 #include "tools/paxsim_commands/time_limit.h"
 
 #include "core/runtime/units.h"
-#include "sim/campaign/exit_codes.h"
+#include "sim/lib/campaign/exit_codes.h"
 
 namespace paxosstore::paxsim {
 

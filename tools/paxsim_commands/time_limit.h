@@ -7,7 +7,7 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "sim/os/interruption.h"
+#include "sim/lib/os/interruption.h"
 
 namespace paxosstore::paxsim {
 

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "sim/trace/trace.h"
+#include "sim/lib/trace/trace.h"
 #include "tools/command_line/command_line.h"
 #include "tools/paxsim_commands/hooks.h"
 

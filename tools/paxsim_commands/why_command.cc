@@ -5,8 +5,8 @@
 
 #include "absl/strings/str_format.h"
 #include "net/console/progress_line.h"
-#include "sim/os/host.h"
-#include "sim/shrink/why.h"
+#include "sim/lib/os/host.h"
+#include "sim/lib/shrink/why.h"
 #include "tools/paxsim_commands/failure_files.h"
 #include "tools/paxsim_commands/trace_output.h"
 #include "tools/paxsim_commands/why_text.h"

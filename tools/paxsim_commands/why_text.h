@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/trace/why_result.h"
+#include "sim/lib/trace/why_result.h"
 
 namespace paxosstore::paxsim {
 

@@ -53,8 +53,8 @@ install(DIRECTORY "${CMAKE_SOURCE_DIR}/sim/include/paxsim/" DESTINATION "${inclu
 # The other headers keep their paths in the source tree, under a root of their own. On the include path, the folder above would
 # hide RapidCheck's rapidcheck.h.
 string(APPEND include /tree)
-foreach(folder core/runtime sim/campaign sim/check sim/disk sim/faults sim/kernel sim/machines sim/network sim/os sim/posix
-    sim/process sim/properties sim/run sim/shrink sim/streams sim/system sim/test sim/trace reports/campaign reports/trace
+foreach(folder core/runtime sim/lib/campaign sim/lib/check sim/lib/disk sim/lib/faults sim/lib/kernel sim/lib/machines sim/lib/network sim/lib/os sim/lib/posix
+    sim/lib/process sim/lib/properties sim/lib/run sim/lib/shrink sim/lib/streams sim/lib/system sim/lib/test sim/lib/trace reports/campaign reports/trace
     tools/command_line tools/paxsim_commands tools/paxsim_commands/campaign)
   file(GLOB headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.h")
   install(FILES ${headers} DESTINATION "${include}/${folder}" COMPONENT paxsim)

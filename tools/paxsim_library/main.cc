@@ -6,8 +6,8 @@
 
 #include <string_view>
 
-#include "sim/test/registry.h"
-#include "sim/test/seed_search.h"
+#include "sim/lib/test/registry.h"
+#include "sim/lib/test/seed_search.h"
 
 int main(int argc, char** argv) {
   if (argc > 1 && !std::string_view(argv[1]).starts_with("--gtest_")) {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/disk/sim_disk.h"
+#include "sim/lib/disk/sim_disk.h"
 
 namespace paxosstore::reports {
 

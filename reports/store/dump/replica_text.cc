@@ -2,10 +2,10 @@
 
 #include <optional>
 
-#include "sim/store/probe/aside.h"
-#include "sim/store/probe/crash_image.h"
-#include "sim/store/probe/image_recovery.h"
-#include "sim/store/trace/trace_book.h"
+#include "sim/store/oracles/probe/aside.h"
+#include "sim/store/oracles/probe/crash_image.h"
+#include "sim/store/oracles/probe/image_recovery.h"
+#include "sim/store/run/trace/trace_book.h"
 
 namespace paxosstore::reports {
 namespace {

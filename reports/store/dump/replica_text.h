@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/store/world/world.h"
+#include "sim/store/shards/world.h"
 
 namespace paxosstore::reports {
 

@@ -1,4 +1,4 @@
-// What led to a failure: the lines that sim/trace/story.h has selected, and the causes of single events.
+// What led to a failure: the lines that sim/lib/trace/story.h has selected, and the causes of single events.
 
 // Those that show the violation, ascending.
 function guiltyOperations(run) {

@@ -4,13 +4,13 @@
 //   sim.Nodes(1, [](Node& node) { return OpenMyDatabase(PathOf(node) + "/db"); });
 //   sim.Faults({Crashes(), CrashesAt(milestones::kCallsIo)});
 //
-// sim/posix/README.md lists the calls that are simulated.
+// sim/lib/posix/README.md lists the calls that are simulated.
 #ifndef PAXOSSTORE_SIM_INCLUDE_PAXSIM_POSIX_H_
 #define PAXOSSTORE_SIM_INCLUDE_PAXSIM_POSIX_H_
 
 #include <string>
 
-#include "sim/process/process.h"
+#include "sim/lib/process/process.h"
 
 namespace paxsim {
 

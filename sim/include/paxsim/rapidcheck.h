@@ -1,4 +1,5 @@
-// The header of a property-based test over simulated runs. sim/properties/README.md is the guide.
+// The header of a property-based test over simulated runs. sim/lib/properties/README.md is the
+// guide.
 //
 //   RC_GTEST_PROP(Suite, Name, ()) {
 //     const uint64_t seed = *AnySeed();
@@ -13,9 +14,9 @@
 // This header needs GoogleTest's to come first.
 #include <rapidcheck/gtest.h>
 
-#include "sim/properties/check_run.h"
-#include "sim/properties/commands.h"
-#include "sim/properties/generators.h"
-#include "sim/properties/script.h"
+#include "sim/lib/properties/check_run.h"
+#include "sim/lib/properties/commands.h"
+#include "sim/lib/properties/generators.h"
+#include "sim/lib/properties/script.h"
 
 #endif  // PAXOSSTORE_SIM_INCLUDE_PAXSIM_RAPIDCHECK_H_

@@ -20,10 +20,10 @@
 #include <string>
 #include <utility>
 
-#include "sim/process/blocking_streams.h"
-#include "sim/process/guard.h"
-#include "sim/test/registry.h"
-#include "sim/test/seed_search.h"
+#include "sim/lib/process/blocking_streams.h"
+#include "sim/lib/process/guard.h"
+#include "sim/lib/test/registry.h"
+#include "sim/lib/test/seed_search.h"
 
 namespace paxsim {
 

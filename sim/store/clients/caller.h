@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "sim/store/clients/connection.h"
-#include "sim/store/workload/client_draws.h"
+#include "sim/store/clients/workload/client_draws.h"
 
 namespace paxosstore::sim::resp {
 

@@ -5,7 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "sim/store/clients/operations.h"
 #include "sim/store/clients/plan.h"
-#include "sim/store/workload/lua_clients.h"
+#include "sim/store/clients/workload/lua_clients.h"
 
 namespace paxosstore::sim::resp {
 namespace {

@@ -13,7 +13,7 @@
 #include "net/tls/tls_stream.h"
 #include "sim/store/clients/planned_stop.h"
 #include "sim/store/clients/replies.h"
-#include "sim/store/workload/client_cuts.h"
+#include "sim/store/clients/workload/client_cuts.h"
 
 namespace paxosstore::sim::resp {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <cstddef>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/clients/exchange.h"
 
 namespace paxosstore::sim::resp {

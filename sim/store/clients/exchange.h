@@ -11,8 +11,8 @@
 #include "core/model/reply.h"
 #include "core/runtime/time.h"
 #include "sim/store/clients/oracle_names.h"
-#include "sim/store/history/history.h"
-#include "sim/store/workload/commands/forms.h"
+#include "sim/store/clients/workload/commands/forms.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim::resp {
 

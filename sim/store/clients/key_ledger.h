@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim::resp {
 

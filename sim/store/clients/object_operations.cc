@@ -10,7 +10,7 @@
 #include "sim/store/clients/operations.h"
 #include "sim/store/clients/replies.h"
 #include "sim/store/clients/retries.h"
-#include "sim/store/workload/expected_answer.h"
+#include "sim/store/clients/workload/expected_answer.h"
 
 namespace paxosstore::sim::resp {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "core/base/object_of_key.h"
 #include "core/base/slots.h"
-#include "sim/store/workload/lua_clients.h"
+#include "sim/store/clients/workload/lua_clients.h"
 
 namespace paxosstore::sim::resp {
 namespace {

@@ -2,7 +2,7 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_PURPOSES_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_PURPOSES_H_
 
-#include "sim/kernel/decisions.h"
+#include "sim/lib/kernel/decisions.h"
 
 namespace paxosstore::sim {
 

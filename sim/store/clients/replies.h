@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "core/model/reply.h"
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim::resp {
 
@@ -23,7 +23,7 @@ bool IsError(const model::Reply& reply, std::string_view prefix);
 bool HasShape(const model::Reply& reply, std::string_view shape);
 
 // Converts a RESP2 reply to the lower-case `command` into the form that RESP3 gives it, which is
-// the form that a history needs. Covers the commands of sim/store/workload/commands.
+// the form that a history needs. Covers the commands of sim/store/clients/workload/commands.
 model::Reply AsResp3(std::string_view command, model::Reply reply);
 
 }  // namespace paxosstore::sim::resp

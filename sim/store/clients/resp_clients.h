@@ -11,13 +11,13 @@
 
 #include "core/runtime/event_loop.h"
 #include "core/runtime/tls.h"
-#include "sim/kernel/decisions.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/clients/cluster_facts.h"
-#include "sim/store/history/history.h"
-#include "sim/store/workload/client_observer.h"
-#include "sim/store/workload/client_session.h"
-#include "sim/store/workload/workload_spec.h"
+#include "sim/store/clients/workload/client_observer.h"
+#include "sim/store/clients/workload/client_session.h"
+#include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

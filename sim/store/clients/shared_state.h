@@ -11,7 +11,7 @@
 #include "sim/store/clients/job_ledger.h"
 #include "sim/store/clients/key_ledger.h"
 #include "sim/store/clients/resp_clients.h"
-#include "sim/store/workload/command_maker.h"
+#include "sim/store/clients/workload/command_maker.h"
 
 namespace paxosstore::sim::resp {
 

@@ -2,8 +2,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_SWARM_USE_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_SWARM_USE_H_
 
-#include "sim/kernel/sim_random.h"
-#include "sim/store/workload/workload_spec.h"
+#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/clients/workload/workload_spec.h"
 
 namespace paxosstore::sim {
 

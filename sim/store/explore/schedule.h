@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/lib/trace/trace.h"
 #include "sim/store/explore/small_replica.h"
-#include "sim/trace/trace.h"
 
 namespace paxosstore::sim {
 

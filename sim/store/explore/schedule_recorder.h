@@ -10,8 +10,8 @@
 #include <string>
 #include <utility>
 
+#include "sim/lib/trace/trace.h"
 #include "sim/store/explore/state_space.h"
-#include "sim/trace/trace.h"
 
 namespace paxosstore::sim {
 

@@ -5,7 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/kernel/check_guard.h"
+#include "sim/lib/kernel/check_guard.h"
 #include "sim/store/explore/bits.h"
 #include "sim/store/explore/small_collector.h"
 

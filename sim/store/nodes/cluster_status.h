@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/kernel/counts.h"
-#include "sim/machines/simulation.h"
+#include "sim/lib/kernel/counts.h"
+#include "sim/lib/machines/simulation.h"
 #include "sim/store/clients/cluster_facts.h"
 
 namespace paxosstore::sim {

@@ -1,14 +1,14 @@
-// The certificates of simulated nodes (sim/system/sim_tls.h), and the line of their configuration
-// files that names them.
+// The certificates of simulated nodes (sim/lib/system/sim_tls.h), and the line of their
+// configuration files that names them.
 #ifndef PAXOSSTORE_SIM_STORE_NODES_NODE_CERTIFICATES_H_
 #define PAXOSSTORE_SIM_STORE_NODES_NODE_CERTIFICATES_H_
 
 #include <memory>
 #include <string>
 
+#include "sim/lib/system/computer.h"
+#include "sim/lib/system/sim_tls.h"
 #include "sim/store/nodes/node_options.h"
-#include "sim/system/computer.h"
-#include "sim/system/sim_tls.h"
 
 namespace paxosstore::sim {
 

@@ -15,14 +15,14 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/machines/simulation.h"
-#include "sim/store/history/history.h"
+#include "sim/lib/machines/simulation.h"
+#include "sim/lib/system/computer.h"
+#include "sim/store/model/history/history.h"
 #include "sim/store/nodes/cluster_status.h"
 #include "sim/store/nodes/node_certificates.h"
 #include "sim/store/nodes/node_file.h"
 #include "sim/store/nodes/node_options.h"
-#include "sim/store/world/world_options.h"
-#include "sim/system/computer.h"
+#include "sim/store/shards/world_options.h"
 
 namespace paxosstore::sim {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/store/nodes/node_options.h"
-#include "sim/store/world/world_options.h"
+#include "sim/store/shards/world_options.h"
 
 namespace paxosstore::sim {
 

@@ -19,7 +19,7 @@
 #include "core/messages/request.h"
 #include "core/paxos/acceptor_state.h"
 #include "core/replica/shard.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

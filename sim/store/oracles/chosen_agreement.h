@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "absl/functional/any_invocable.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

@@ -13,7 +13,7 @@
 #define PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_KEPT_H_
 
 #include "core/paxoslog/entry_store.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

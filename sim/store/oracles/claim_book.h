@@ -18,7 +18,7 @@
 #include "core/cluster/placement.h"
 #include "core/messages/message.h"
 #include "core/paxoslog/generations.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

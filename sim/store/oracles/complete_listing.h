@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/messages/object_page.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

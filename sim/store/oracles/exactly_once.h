@@ -4,8 +4,8 @@
 #define PAXOSSTORE_SIM_STORE_ORACLES_EXACTLY_ONCE_H_
 
 #include "core/paxos/value.h"
-#include "sim/kernel/judge.h"
-#include "sim/store/history/history.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/paxoslog/configuration.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

@@ -30,7 +30,7 @@
 #include "core/messages/message.h"
 #include "core/messages/request.h"
 #include "core/runtime/time.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/gap_bounds.h"
 #include "sim/store/oracles/health.h"
 

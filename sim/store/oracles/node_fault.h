@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "core/runtime/time.h"
-#include "sim/run/latencies.h"
+#include "sim/lib/run/latencies.h"
 
 namespace paxosstore::sim {
 

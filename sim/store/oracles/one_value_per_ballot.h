@@ -3,7 +3,7 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_
 
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

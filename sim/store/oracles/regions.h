@@ -17,7 +17,7 @@
 
 #include "core/base/ids.h"
 #include "core/messages/message.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

@@ -6,7 +6,7 @@
 #include "core/model/command_table.h"
 #include "core/model/reply_codec.h"
 #include "core/paxoslog/request_window.h"
-#include "sim/store/history/sequential.h"
+#include "sim/store/model/history/sequential.h"
 
 namespace paxosstore::sim {
 namespace {

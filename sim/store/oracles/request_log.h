@@ -2,8 +2,8 @@
 // the end of a run.
 //
 // - The place of each request in the log, and its replies there. These are only hints: they let the
-//   linearizability check (sim/store/history/witness.h) prove a history without a search, even if
-//   requests have no id or no answer.
+//   linearizability check (sim/store/model/history/witness.h) prove a history without a search,
+//   even if requests have no id or no answer.
 // - The times by which an object's keys were expired. The checker relies on these, so the oracle in
 //   store_time.h compares each of them with the true time.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REQUEST_LOG_H_
@@ -19,7 +19,7 @@
 #include "core/messages/request.h"
 #include "core/model/object_state.h"
 #include "core/paxos/value.h"
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

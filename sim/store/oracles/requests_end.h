@@ -11,7 +11,7 @@
 #include "core/base/ids.h"
 #include "core/messages/message.h"
 #include "core/runtime/time.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

@@ -13,7 +13,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "core/messages/message.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/traffic.h"
 
 namespace paxosstore::sim {

@@ -11,7 +11,7 @@
 
 #include "core/messages/request.h"
 #include "core/paxos/value.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

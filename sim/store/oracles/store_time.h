@@ -18,7 +18,7 @@
 #include "core/base/ids.h"
 #include "core/model/object_state.h"
 #include "core/runtime/time.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

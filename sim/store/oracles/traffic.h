@@ -20,7 +20,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "core/messages/message.h"
 #include "core/replica/shard.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 namespace paxosstore::sim {
 

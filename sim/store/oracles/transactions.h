@@ -12,7 +12,7 @@
 
 #include "core/base/ids.h"
 #include "core/messages/request.h"
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "core/paxos/paxos_message.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

@@ -1,8 +1,8 @@
 // Oracle "waiters wake": a blocked request does not keep waiting while an element is available.
 // Its node reads the object again within a bound after each write, or after the faults have ended
 // that kept it from a majority. A node that is cut off refuses its waiters, but a move of their key
-// does not make it refuse them. sim/store/workload/cancelled_wait.cc checks the preconditions and
-// the last two promises.
+// does not make it refuse them. sim/store/clients/workload/cancelled_wait.cc checks the
+// preconditions and the last two promises.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_WAITERS_WAKE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_WAITERS_WAKE_H_
 
@@ -10,7 +10,7 @@
 
 #include "core/base/ids.h"
 #include "core/runtime/time.h"
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

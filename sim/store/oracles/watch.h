@@ -13,7 +13,7 @@
 #include "core/base/ids.h"
 #include "core/messages/message.h"
 #include "core/paxoslog/entry_store.h"
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/chosen_agreement.h"
 #include "sim/store/oracles/chosen_kept.h"
 #include "sim/store/oracles/durable_before_visible.h"

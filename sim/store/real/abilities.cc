@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::paxsim::real {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/faults/fault.h"
+#include "sim/lib/faults/fault.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {

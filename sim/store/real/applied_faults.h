@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/faults/fault.h"
+#include "sim/lib/faults/fault.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "sim/machines/supervisor.h"
+#include "sim/lib/machines/supervisor.h"
 #include "sim/store/real/node_plan.h"
 #include "sim/store/real/process.h"
 

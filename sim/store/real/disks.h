@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/real/cluster.h"
 
 namespace paxosstore::paxsim::real {

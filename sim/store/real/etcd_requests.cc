@@ -4,7 +4,7 @@
 
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
-#include "sim/store/workload/commands/forms.h"
+#include "sim/store/clients/workload/commands/forms.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -9,7 +9,7 @@
 
 #include "core/model/command.h"
 #include "net/client/etcd.pb.h"
-#include "sim/store/workload/workload_spec.h"
+#include "sim/store/clients/workload/workload_spec.h"
 
 namespace paxosstore::paxsim::real {
 

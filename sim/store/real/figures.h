@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/replica/context/shard_stats.h"
-#include "sim/store/history/recorded_history.h"
+#include "sim/store/model/history/recorded_history.h"
 #include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::paxsim::real {
 

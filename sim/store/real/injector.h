@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "sim/faults/injector.h"
-#include "sim/kernel/counts.h"
+#include "sim/lib/faults/injector.h"
+#include "sim/lib/kernel/counts.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/disks.h"
 #include "sim/store/real/links.h"

@@ -1,14 +1,14 @@
 // The state of all links between the machines of a run, and the fate of each packet. Machine 0 is
 // that of the clients; the others are nodes. The fault operations are those of the simulator
-// (sim/store/world/wire_size.h).
+// (sim/store/shards/wire_size.h).
 #ifndef PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_
 #define PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_
 
 #include <cstdint>
 #include <vector>
 
-#include "sim/kernel/sim_random.h"
-#include "sim/network/sim_network.h"
+#include "sim/lib/kernel/sim_random.h"
+#include "sim/lib/network/sim_network.h"
 
 namespace paxosstore::paxsim::real {
 

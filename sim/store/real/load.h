@@ -7,12 +7,12 @@
 #include <optional>
 #include <vector>
 
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/store/clients/workload/client_session.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/waits.h"
 #include "sim/store/run/scenario.h"
-#include "sim/store/workload/client_session.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/store/faults/store_faults.h"
 #include "sim/store/real/node_connection.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {

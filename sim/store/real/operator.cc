@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <optional>
 
-#include "sim/store/faults/store_faults.h"
-#include "sim/store/world/world_options.h"
+#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/shards/world_options.h"
 
 namespace paxosstore::paxsim::real {
 

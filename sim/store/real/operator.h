@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/fault.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/lib/faults/fault.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/process.h"
+#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -3,7 +3,7 @@
 #define PAXOSSTORE_SIM_STORE_REAL_OUTCOME_H_
 
 #include "core/model/reply.h"
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -1,6 +1,6 @@
 // One client of a system other than PaxosStore, in a thread of its own. It draws the plain
-// operations that a simulated client (sim/store/workload/client.h) draws for the same seed, but
-// uses only what every such system has:
+// operations that a simulated client (sim/store/clients/workload/client.h) draws for the same seed,
+// but uses only what every such system has:
 //
 // - Requests have no ids. A write whose outcome is unknown is not sent again; a read is.
 // - There are no transactions. Two commands that are one request in the simulator are two here.
@@ -11,13 +11,13 @@
 #include <memory>
 #include <vector>
 
+#include "sim/store/clients/workload/client.h"
+#include "sim/store/clients/workload/client_draws.h"
+#include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/stop_signal.h"
 #include "sim/store/real/waits.h"
-#include "sim/store/workload/client.h"
-#include "sim/store/workload/client_draws.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -2,8 +2,8 @@
 #include <utility>
 
 #include "net/system/real_system.h"
-#include "sim/os/interruption.h"
-#include "sim/run/run_result.h"
+#include "sim/lib/os/interruption.h"
+#include "sim/lib/run/run_result.h"
 #include "sim/store/clients/oracle_names.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/real/load.h"

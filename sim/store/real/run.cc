@@ -9,15 +9,15 @@
 
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
-#include "sim/os/host.h"
-#include "sim/os/interruption.h"
+#include "sim/lib/os/host.h"
+#include "sim/lib/os/interruption.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/load.h"
 #include "sim/store/real/preparation.h"
 #include "sim/store/real/verdict.h"
 #include "sim/store/run/run.h"
-#include "sim/store/world/operator.h"
+#include "sim/store/shards/operator.h"
 
 namespace paxosstore::paxsim::real {
 namespace {

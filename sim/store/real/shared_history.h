@@ -7,7 +7,7 @@
 #include <mutex>
 #include <utility>
 
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 #include "sim/store/real/stopwatch.h"
 
 namespace paxosstore::paxsim::real {

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/store/history/linearizability.h"
-#include "sim/store/history/sequential.h"
+#include "sim/store/model/history/linearizability.h"
+#include "sim/store/model/history/sequential.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/fault.h"
-#include "sim/kernel/judge.h"
-#include "sim/store/history/recorded_history.h"
+#include "sim/lib/faults/fault.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/store/model/history/recorded_history.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {

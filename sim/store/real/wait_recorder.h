@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sim/store/clients/cluster_facts.h"
+#include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/real/waits.h"
-#include "sim/store/workload/client_observer.h"
 
 namespace paxosstore::paxsim::real {
 

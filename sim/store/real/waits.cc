@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::paxsim::real {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "sim/campaign/wait_row.h"
+#include "sim/lib/campaign/wait_row.h"
 #include "sim/store/real/applied_faults.h"
 
 namespace paxosstore::paxsim::real {

@@ -4,7 +4,7 @@
 #define PAXOSSTORE_SIM_STORE_RUN_BACKGROUND_TIMES_H_
 
 #include "core/runtime/time.h"
-#include "sim/store/world/world.h"
+#include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 

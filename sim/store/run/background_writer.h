@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/store/world/world.h"
+#include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 

@@ -4,7 +4,7 @@
 
 #include <span>
 
-#include "sim/kernel/sometimes.h"
+#include "sim/lib/kernel/sometimes.h"
 
 namespace paxosstore::sim {
 

@@ -6,9 +6,9 @@
 
 #include "absl/functional/function_ref.h"
 #include "core/runtime/time.h"
-#include "sim/store/faults/store_injector.h"
+#include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/repair_spec.h"
-#include "sim/store/world/world.h"
+#include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -1,9 +1,9 @@
 #include "sim/store/run/fault_plan.h"
 
-#include "sim/store/faults/store_faults.h"
-#include "sim/store/faults/store_planner.h"
-#include "sim/store/mistakes/mistakes.h"
-#include "sim/store/operator/procedures.h"
+#include "sim/store/nodes/mistakes/mistakes.h"
+#include "sim/store/nodes/operator/procedures.h"
+#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/store_planner.h"
 
 namespace paxosstore::sim {
 namespace {

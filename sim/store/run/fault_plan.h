@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "sim/faults/fault.h"
+#include "sim/lib/faults/fault.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

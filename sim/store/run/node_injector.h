@@ -3,10 +3,10 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_NODE_INJECTOR_H_
 #define PAXOSSTORE_SIM_STORE_RUN_NODE_INJECTOR_H_
 
-#include "sim/faults/injector.h"
-#include "sim/store/mistakes/mistakes.h"
-#include "sim/store/operator/operator_desk.h"
-#include "sim/store/operator/procedures.h"
+#include "sim/lib/faults/injector.h"
+#include "sim/store/nodes/mistakes/mistakes.h"
+#include "sim/store/nodes/operator/operator_desk.h"
+#include "sim/store/nodes/operator/procedures.h"
 
 namespace paxosstore::sim {
 

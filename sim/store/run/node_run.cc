@@ -5,11 +5,11 @@
 
 #include "core/base/check.h"
 #include "sim/store/clients/resp_clients.h"
-#include "sim/store/operator/node_control.h"
+#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/node_injector.h"
 #include "sim/store/run/scenario_run.h"
-#include "sim/store/trace/node_recorder.h"
+#include "sim/store/run/trace/node_recorder.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "sim/run/latency_bound.h"
-#include "sim/store/history/history.h"
+#include "sim/lib/run/latency_bound.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

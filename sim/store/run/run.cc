@@ -2,8 +2,8 @@
 
 #include <memory>
 
-#include "sim/kernel/check_guard.h"
-#include "sim/run/stated_oracles.h"
+#include "sim/lib/kernel/check_guard.h"
+#include "sim/lib/run/stated_oracles.h"
 #include "sim/store/run/scenario_run.h"
 
 namespace paxosstore::sim {

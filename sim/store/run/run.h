@@ -12,12 +12,12 @@
 #include <vector>
 
 #include "core/runtime/time.h"
-#include "sim/run/run_result.h"
+#include "sim/lib/run/run_result.h"
+#include "sim/lib/trace/trace.h"
 #include "sim/store/oracles/report.h"
 #include "sim/store/run/run_report.h"
 #include "sim/store/run/scenario.h"
-#include "sim/store/world/world.h"
-#include "sim/trace/trace.h"
+#include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 

@@ -9,16 +9,16 @@
 #include <vector>
 
 #include "core/replica/shard.h"
-#include "sim/disk/sim_disk.h"
-#include "sim/kernel/counts.h"
-#include "sim/kernel/decisions.h"
-#include "sim/kernel/judge.h"
-#include "sim/network/sim_network.h"
-#include "sim/run/performance.h"
-#include "sim/store/faults/store_faults.h"
-#include "sim/store/history/recorded_history.h"
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/kernel/counts.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/lib/network/sim_network.h"
+#include "sim/lib/run/performance.h"
+#include "sim/store/clients/workload/client.h"
+#include "sim/store/model/history/recorded_history.h"
 #include "sim/store/oracles/node_fault.h"
-#include "sim/store/workload/client.h"
+#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::sim {
 

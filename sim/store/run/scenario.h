@@ -9,15 +9,15 @@
 #include <vector>
 
 #include "core/runtime/time.h"
-#include "sim/kernel/decisions.h"
-#include "sim/run/latency_bound.h"
-#include "sim/store/faults/fault_spec.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/run/latency_bound.h"
+#include "sim/store/clients/workload/workload_spec.h"
 #include "sim/store/nodes/node_options.h"
-#include "sim/store/probe/probe_options.h"
+#include "sim/store/oracles/probe/probe_options.h"
+#include "sim/store/run/faults/fault_spec.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/repair_spec.h"
-#include "sim/store/workload/workload_spec.h"
-#include "sim/store/world/world_options.h"
+#include "sim/store/shards/world_options.h"
 
 namespace paxosstore::sim {
 
@@ -77,7 +77,7 @@ struct Scenario {
   std::vector<std::string> may_fail;
 
   // One in this many seeds also runs the exhaustive linearizability search on short histories that
-  // the fast check (sim/store/history/witness.h) has already accepted. 0 means never.
+  // the fast check (sim/store/model/history/witness.h) has already accepted. 0 means never.
   uint64_t search_one_seed_in = 16;
   std::vector<LatencyBound> latency_bounds;
   // How often the run checks that a node could recover from a power cut at that moment, without

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/kernel/check_guard.h"
-#include "sim/run/stated_oracles.h"
-#include "sim/store/history/linearizability.h"
+#include "sim/lib/kernel/check_guard.h"
+#include "sim/lib/run/stated_oracles.h"
+#include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/model/history/linearizability.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/request_times.h"
 #include "sim/store/run/store_purposes.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::sim {
 

@@ -9,13 +9,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/injector.h"
-#include "sim/kernel/buggify.h"
-#include "sim/kernel/sometimes.h"
+#include "sim/lib/faults/injector.h"
+#include "sim/lib/kernel/buggify.h"
+#include "sim/lib/kernel/sometimes.h"
+#include "sim/store/clients/workload/client_cuts.h"
+#include "sim/store/clients/workload/lua_clients.h"
 #include "sim/store/run/event_budget.h"
 #include "sim/store/run/run.h"
-#include "sim/store/workload/client_cuts.h"
-#include "sim/store/workload/lua_clients.h"
 
 namespace paxosstore::sim {
 

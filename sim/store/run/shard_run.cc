@@ -3,18 +3,18 @@
 #include <memory>
 #include <utility>
 
-#include "sim/store/faults/store_injector.h"
-#include "sim/store/monitors/monitors.h"
+#include "sim/store/clients/workload/client_pool.h"
+#include "sim/store/clients/workload/final_reads.h"
 #include "sim/store/oracles/budgets.h"
 #include "sim/store/oracles/convergence.h"
-#include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/oracles/monitors.h"
+#include "sim/store/oracles/probe/power_cut_probe.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/end_phases.h"
 #include "sim/store/run/fault_plan.h"
+#include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario_run.h"
-#include "sim/store/trace/store_recorder.h"
-#include "sim/store/workload/client_pool.h"
-#include "sim/store/workload/final_reads.h"
+#include "sim/store/run/trace/store_recorder.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -2,13 +2,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_
 
-#include "sim/disk/sim_disk.h"
-#include "sim/kernel/buggify.h"
-#include "sim/kernel/decisions.h"
-#include "sim/network/sim_network.h"
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/kernel/buggify.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/network/sim_network.h"
+#include "sim/lib/system/threads.h"
 #include "sim/store/clients/purposes.h"
-#include "sim/store/workload/client_draws.h"
-#include "sim/system/threads.h"
+#include "sim/store/clients/workload/client_draws.h"
 
 namespace paxosstore::sim {
 

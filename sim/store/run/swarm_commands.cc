@@ -4,9 +4,9 @@
 #include <string>
 
 #include "core/model/limits.h"
+#include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/run/swarm.h"
-#include "sim/store/workload/command_maker.h"
-#include "sim/store/workload/commands/forms.h"
 
 namespace paxosstore::sim {
 namespace {

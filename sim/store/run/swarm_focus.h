@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

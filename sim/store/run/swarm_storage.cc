@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/run/swarm.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "sim/store/clients/swarm_use.h"
-#include "sim/store/faults/store_faults.h"
-#include "sim/store/mistakes/mistakes.h"
+#include "sim/store/nodes/mistakes/mistakes.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/swarm.h"
 
 namespace paxosstore::sim {

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "core/elements/storage_engine.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "tests/conformance/engine/truth.h"
 
 namespace paxosstore {

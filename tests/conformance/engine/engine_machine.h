@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "absl/status/status.h"
-#include "sim/disk/sim_disk.h"
-#include "sim/kernel/sim_executor.h"
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/kernel/sim_executor.h"
 #include "tests/conformance/engine/engine_fixture.h"
 
 namespace paxosstore {

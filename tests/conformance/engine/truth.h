@@ -11,7 +11,7 @@
 
 #include "core/base/ids.h"
 #include "core/elements/element_batch.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore {
 

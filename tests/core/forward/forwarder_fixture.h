@@ -12,12 +12,12 @@
 
 #include "core/forward/forwarder.h"
 #include "core/model/command_table.h"
-#include "sim/kernel/decisions.h"
-#include "sim/kernel/determinism_hash.h"
-#include "sim/kernel/event_queue.h"
-#include "sim/kernel/sim_clock.h"
-#include "sim/kernel/sim_executor.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/kernel/determinism_hash.h"
+#include "sim/lib/kernel/event_queue.h"
+#include "sim/lib/kernel/sim_clock.h"
+#include "sim/lib/kernel/sim_executor.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore {
 

@@ -16,8 +16,8 @@
 #include "core/replica/context/members.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/objects/objects.h"
-#include "sim/kernel/decisions.h"
-#include "sim/kernel/sim_clock.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/kernel/sim_clock.h"
 #include "tests/conformance/engine/reference_engine.h"
 #include "tests/storage/machine.h"
 

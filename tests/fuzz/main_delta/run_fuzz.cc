@@ -8,7 +8,7 @@
 
 #include "core/base/check.h"
 #include "core/base/crc32c.h"
-#include "sim/store/probe/image_disk.h"
+#include "sim/store/oracles/probe/image_disk.h"
 #include "storage/main_delta/table_view.h"
 #include "tests/fuzz/target.h"
 

@@ -6,7 +6,7 @@
 
 #include "reports/campaign/derived.h"
 #include "reports/campaign/page.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"
 

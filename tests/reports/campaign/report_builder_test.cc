@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "reports/campaign/verdict.h"
-#include "sim/store/bugs/canary_bugs.h"
+#include "sim/store/run/bugs/canary_bugs.h"
 
 namespace paxosstore::paxsim {
 namespace {

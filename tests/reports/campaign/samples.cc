@@ -5,11 +5,11 @@
 
 #include "core/base/sometimes.h"
 #include "reports/campaign/derived.h"
-#include "sim/shrink/failure_case.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/lib/shrink/failure_case.h"
 #include "sim/store/run/code_points.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/planted.h"
-#include "sim/store/subject/store_catalogue.h"
+#include "sim/store/run/subject/store_catalogue.h"
 
 namespace paxosstore::reports {
 namespace {

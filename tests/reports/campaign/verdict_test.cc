@@ -5,7 +5,7 @@
 
 #include "reports/campaign/derived.h"
 #include "reports/campaign/fault_families.h"
-#include "sim/store/faults/store_faults.h"
+#include "sim/store/run/faults/store_faults.h"
 #include "tests/reports/campaign/samples.h"
 
 namespace paxosstore::reports {

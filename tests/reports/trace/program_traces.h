@@ -2,7 +2,7 @@
 #ifndef PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
 #define PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
 
-#include "sim/trace/trace.h"
+#include "sim/lib/trace/trace.h"
 
 namespace paxosstore::reports {
 

@@ -1,4 +1,4 @@
-#include "sim/campaign/campaign_shard.h"
+#include "sim/lib/campaign/campaign_shard.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
-#include "sim/campaign/campaign.h"
+#include "sim/lib/campaign/campaign.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "sim/store/bugs/canary_bugs.h"
-#include "sim/store/subject/store_case.h"
+#include "sim/store/run/bugs/canary_bugs.h"
+#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::paxsim {
 namespace {

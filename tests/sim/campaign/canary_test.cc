@@ -1,11 +1,11 @@
-#include "sim/store/bugs/canary.h"
+#include "sim/store/run/bugs/canary.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 #include "scenarios/loader.h"
-#include "sim/store/bugs/canary_bugs.h"
+#include "sim/store/run/bugs/canary_bugs.h"
 
 namespace paxosstore::paxsim {
 namespace {

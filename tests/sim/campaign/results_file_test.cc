@@ -1,4 +1,4 @@
-#include "sim/campaign/results_file.h"
+#include "sim/lib/campaign/results_file.h"
 
 #include <gtest/gtest.h>
 

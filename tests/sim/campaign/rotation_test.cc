@@ -1,12 +1,12 @@
-#include "sim/campaign/rotation.h"
+#include "sim/lib/campaign/rotation.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 #include <vector>
 
-#include "sim/campaign/campaign_shard.h"
-#include "sim/store/subject/store_case.h"
+#include "sim/lib/campaign/campaign_shard.h"
+#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::paxsim {
 namespace {

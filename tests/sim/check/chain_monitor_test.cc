@@ -1,13 +1,13 @@
-#include "sim/check/chain_monitor.h"
+#include "sim/lib/check/chain_monitor.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "sim/check/drawing.h"
-#include "sim/check/register_check.h"
-#include "sim/check/register_steps.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/check/drawing.h"
+#include "sim/lib/check/register_check.h"
+#include "sim/lib/check/register_steps.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/check/drawing.h"
+#include "sim/lib/check/drawing.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <sstream>
 
-#include "sim/check/columns.h"
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/columns.h"
+#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "sim/check/drawing.h"
+#include "sim/lib/check/drawing.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/register_history.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/check/register_history.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 

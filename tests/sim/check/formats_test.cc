@@ -1,4 +1,4 @@
-#include "sim/check/formats/formats.h"
+#include "sim/lib/check/formats/formats.h"
 
 #include <gtest/gtest.h>
 

@@ -9,7 +9,7 @@
 #include <map>
 #include <string>
 
-#include "sim/check/register_evidence.h"
+#include "sim/lib/check/register_evidence.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/check/drawn_history.h"
 #include "tests/sim/check/opinions.h"

@@ -6,7 +6,7 @@
 
 #include <cstdlib>
 
-#include "sim/check/register_check.h"
+#include "sim/lib/check/register_check.h"
 
 namespace paxosstore::sim {
 namespace {

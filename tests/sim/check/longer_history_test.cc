@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "sim/check/register_check.h"
+#include "sim/lib/check/register_check.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/check/certain_mutations.h"
 #include "tests/sim/check/drawn_history.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/check/chain_monitor.h"
-#include "sim/check/register_steps.h"
+#include "sim/lib/check/chain_monitor.h"
+#include "sim/lib/check/register_steps.h"
 #include "tests/sim/check/drawn_history.h"
 #include "tests/sim/check/permutation_oracle.h"
 

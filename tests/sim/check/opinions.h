@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/register_check.h"
-#include "sim/check/search.h"
+#include "sim/lib/check/register_check.h"
+#include "sim/lib/check/search.h"
 
 namespace paxosstore::sim {
 

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "sim/check/register_history.h"
+#include "sim/lib/check/register_history.h"
 
 namespace paxosstore::sim {
 

@@ -1,4 +1,4 @@
-#include "sim/check/register_check.h"
+#include "sim/lib/check/register_check.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,10 +7,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/check/drawing.h"
-#include "sim/check/formats/formats.h"
-#include "sim/check/register_evidence.h"
-#include "sim/check/register_steps.h"
+#include "sim/lib/check/drawing.h"
+#include "sim/lib/check/formats/formats.h"
+#include "sim/lib/check/register_evidence.h"
+#include "sim/lib/check/register_steps.h"
 #include "tests/sim/check/drawn_history.h"
 #include "tests/sim/check/permutation_oracle.h"
 

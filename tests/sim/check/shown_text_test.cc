@@ -1,4 +1,4 @@
-#include "sim/check/shown_text.h"
+#include "sim/lib/check/shown_text.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/disk/sim_disk.h"
+#include "sim/lib/disk/sim_disk.h"
 #include "tests/sim/disk/sim_disk_machine.h"
 
 namespace paxosstore::sim {

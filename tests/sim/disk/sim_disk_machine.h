@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "gtest/gtest.h"
-#include "sim/disk/sim_disk.h"
+#include "sim/lib/disk/sim_disk.h"
 
 namespace paxosstore::sim {
 

@@ -1,4 +1,4 @@
-#include "sim/disk/sim_disk_remains.h"
+#include "sim/lib/disk/sim_disk_remains.h"
 
 #include <string>
 

@@ -60,7 +60,7 @@ class Library(unittest.TestCase):
     def test_the_store_includes_only_installed_headers_of_the_library(self):
         """The folders that are left out belong to the store, or to the commands `calibrate` and `check`, which run no simulation."""
         for path in glob.glob("sim/store/**/*.[ch]*", recursive=True) + glob.glob("tools/paxsim/*.[ch]*"):
-            for included in re.findall(r'#include "((?:sim/(?!store|calibrate|check/formats)|tools/paxsim_commands).*)"', read(path)):
+            for included in re.findall(r'#include "((?:sim/(?!store|lib/check/formats)|tools/paxsim_commands).*)"', read(path)):
                 self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/tree/{included}"), f"{path} includes {included}")
 
     def test_the_library_contains_nothing_of_the_store(self):
@@ -72,7 +72,7 @@ class Library(unittest.TestCase):
     def test_the_properties_of_the_guide_build_against_it(self):
         os.mkdir(f"{TOP}/properties")
         with open(f"{TOP}/properties/guide.cc", "w", encoding="utf-8") as file:
-            file.writelines(re.findall(r"(?s)```cpp\n(.*?)```", read("sim/properties/README.md")))
+            file.writelines(re.findall(r"(?s)```cpp\n(.*?)```", read("sim/lib/properties/README.md")))
         with open(f"{TOP}/properties/CMakeLists.txt", "w", encoding="utf-8") as file:
             file.write(read("sim/examples/tutorial/CMakeLists.txt").replace("step1.cc step2.cc step3.cc", "guide.cc")
                        .replace("paxsim::main", "paxsim::main paxsim::rapidcheck"))

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/injector.h"
-#include "sim/faults/planner.h"
+#include "sim/lib/faults/injector.h"
+#include "sim/lib/faults/planner.h"
 #include "tests/sim/machines/ticker.h"
 
 namespace paxosstore::sim {

@@ -1,4 +1,4 @@
-#include "sim/kernel/buggify.h"
+#include "sim/lib/kernel/buggify.h"
 
 #include <gtest/gtest.h>
 

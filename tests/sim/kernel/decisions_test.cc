@@ -1,10 +1,10 @@
-#include "sim/kernel/decisions.h"
+#include "sim/lib/kernel/decisions.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "sim/network/sim_network.h"
+#include "sim/lib/network/sim_network.h"
 
 namespace paxosstore::sim {
 namespace {

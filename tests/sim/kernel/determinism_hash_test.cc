@@ -1,10 +1,10 @@
-#include "sim/kernel/determinism_hash.h"
+#include "sim/lib/kernel/determinism_hash.h"
 
 #include <set>
 
 #include "gtest/gtest.h"
 #include "rapidcheck/gtest.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -1,5 +1,5 @@
 // The queue, and the clock and executor over it.
-#include "sim/kernel/event_queue.h"
+#include "sim/lib/kernel/event_queue.h"
 
 #include <algorithm>
 #include <memory>
@@ -7,8 +7,8 @@
 
 #include "gtest/gtest.h"
 #include "rapidcheck/gtest.h"
-#include "sim/kernel/sim_clock.h"
-#include "sim/kernel/sim_executor.h"
+#include "sim/lib/kernel/sim_clock.h"
+#include "sim/lib/kernel/sim_executor.h"
 
 namespace paxosstore::sim {
 namespace {

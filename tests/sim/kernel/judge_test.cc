@@ -1,4 +1,4 @@
-#include "sim/kernel/judge.h"
+#include "sim/lib/kernel/judge.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/machines/simulation.h"
+#include "sim/lib/machines/simulation.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -5,7 +5,7 @@
 #include <deque>
 #include <vector>
 
-#include "sim/machines/simulation.h"
+#include "sim/lib/machines/simulation.h"
 
 namespace paxosstore::sim {
 

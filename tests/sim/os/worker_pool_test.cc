@@ -1,4 +1,4 @@
-#include "sim/os/worker_pool.h"
+#include "sim/lib/os/worker_pool.h"
 
 #include <gtest/gtest.h>
 #include <poll.h>

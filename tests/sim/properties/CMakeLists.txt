@@ -1,5 +1,5 @@
 # The examples of the guide are its blocks of C++, so they cannot go out of date.
-set(guide "${PROJECT_SOURCE_DIR}/sim/properties/README.md")
+set(guide "${PROJECT_SOURCE_DIR}/sim/lib/properties/README.md")
 set(examples "${CMAKE_CURRENT_BINARY_DIR}/guide_examples.cc")
 add_custom_command(OUTPUT "${examples}" DEPENDS "${guide}" extract_examples.cmake VERBATIM
   COMMAND "${CMAKE_COMMAND}" "-DGUIDE=${guide}" "-DOUT=${examples}" -P "${CMAKE_CURRENT_SOURCE_DIR}/extract_examples.cmake")

@@ -1,4 +1,4 @@
-#include "sim/properties/generators.h"
+#include "sim/lib/properties/generators.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

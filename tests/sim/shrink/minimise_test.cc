@@ -1,4 +1,4 @@
-#include "sim/shrink/minimise.h"
+#include "sim/lib/shrink/minimise.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

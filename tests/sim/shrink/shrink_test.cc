@@ -1,11 +1,11 @@
-#include "sim/shrink/shrink.h"
+#include "sim/lib/shrink/shrink.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "core/base/check.h"
 #include "sim/store/run/planted.h"
-#include "sim/store/subject/store_case.h"
+#include "sim/store/run/subject/store_case.h"
 #include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {

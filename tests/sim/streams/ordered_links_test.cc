@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "sim/machines/simulation.h"
+#include "sim/lib/machines/simulation.h"
 
 namespace paxosstore::sim {
 namespace {

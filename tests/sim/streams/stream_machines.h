@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/streams/stream_stack.h"
+#include "sim/lib/streams/stream_stack.h"
 
 namespace paxosstore::sim {
 

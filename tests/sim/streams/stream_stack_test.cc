@@ -1,11 +1,11 @@
-#include "sim/streams/stream_stack.h"
+#include "sim/lib/streams/stream_stack.h"
 
 #include <gtest/gtest.h>
 
 #include <memory>
 #include <string>
 
-#include "sim/machines/network_faults.h"
+#include "sim/lib/machines/network_faults.h"
 #include "tests/sim/streams/stream_machines.h"
 
 namespace paxosstore::sim {

@@ -1,4 +1,4 @@
-#include "sim/system/computer.h"
+#include "sim/lib/system/computer.h"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "absl/cleanup/cleanup.h"
-#include "sim/kernel/check_guard.h"
-#include "sim/process/blocking_streams.h"
+#include "sim/lib/kernel/check_guard.h"
+#include "sim/lib/process/blocking_streams.h"
 #include "tests/sim/system/two_computers.h"
 
 namespace paxosstore::sim {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/system/computer.h"
+#include "sim/lib/system/computer.h"
 
 namespace paxosstore::sim {
 

@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/run/latency_bound.h"
-#include "sim/shrink/shrink.h"
+#include "sim/lib/run/latency_bound.h"
+#include "sim/lib/shrink/shrink.h"
 #include "tests/sim/test/support.h"
 
 namespace paxsim {

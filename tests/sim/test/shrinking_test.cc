@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 #include <paxsim/test.h>
 
-#include "sim/shrink/shrink.h"
+#include "sim/lib/shrink/shrink.h"
 #include "tests/sim/test/support.h"
 
 namespace paxsim {

@@ -2,8 +2,8 @@
 
 #include "absl/strings/str_join.h"
 #include "core/base/decision.h"
-#include "sim/trace/causes.h"
-#include "sim/trace/story_text.h"
+#include "sim/lib/trace/causes.h"
+#include "sim/lib/trace/story_text.h"
 #include "tests/sim/test/support.h"
 
 namespace paxsim {

@@ -5,7 +5,7 @@
 #include <mutex>
 #include <string>
 
-#include "sim/test/test_case.h"
+#include "sim/lib/test/test_case.h"
 
 namespace paxsim {
 

@@ -3,9 +3,9 @@
 #include <paxsim/test.h>
 
 #include "core/base/decision.h"
-#include "sim/shrink/neighbours.h"
-#include "sim/shrink/shrink.h"
-#include "sim/shrink/why.h"
+#include "sim/lib/shrink/neighbours.h"
+#include "sim/lib/shrink/shrink.h"
+#include "sim/lib/shrink/why.h"
 #include "tests/sim/test/support.h"
 
 namespace paxsim {

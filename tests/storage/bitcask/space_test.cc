@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 #include "tests/conformance/engine/bitcask_fixture.h"
 #include "tests/conformance/engine/engine_machine.h"
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/kernel/sim_executor.h"
-#include "sim/store/probe/image_disk.h"
+#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/oracles/probe/image_disk.h"
 #include "storage/main_delta/main_delta_engine.h"
 
 namespace paxosstore::storage {

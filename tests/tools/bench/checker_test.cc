@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/check/formats/formats.h"
+#include "sim/lib/check/formats/formats.h"
 #include "tests/sim/check/drawn_history.h"
 #include "tests/sim/check/permutation_oracle.h"
 #include "tools/bench/checker/generator.h"

@@ -3,7 +3,7 @@
 # test that plants it. Usage: planted_bugs_page_test.sh PATH/TO/paxsim, from the source folder.
 source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
 
-"$paxsim" bugs --document "$work/page" --data sim/store/bugs/table.json
+"$paxsim" bugs --document "$work/page" --data sim/store/run/bugs/table.json
 holds ThePageIsUpToDate diff "$work/page" docs/PLANTED_BUGS.md
 holds EachMissedBugHasAReasonAndATest python3 - <<'PY'
 import json, pathlib, re, sys
@@ -11,7 +11,7 @@ def words(*patterns):
     paths = [path for pattern in patterns for path in pathlib.Path("tests").rglob(pattern)]
     return {word for path in paths for word in re.findall(r"\w+", path.read_text())}
 tests, planted = words("CMakeLists.txt"), words("*.cc", "*.h", "*.sh", "*.py")
-table = json.load(open("sim/store/bugs/table.json"))
+table = json.load(open("sim/store/run/bugs/table.json"))
 wrong = []
 for name in re.findall(r"(?m)^PAXOSSTORE_BUG\(k(\w+)", open("core/base/planted_bugs.def").read()):
     row = table.get(name, {})

@@ -4,7 +4,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
 
 holds ASmallCampaignFindsNothing "$paxsim" campaign scenarios --seeds "$(short_or_nightly 25 100)"
 
-# The seeds in sim/store/bugs/table.json still find their bugs. If a change has moved them, the first 100 seeds must find about as
+# The seeds in sim/store/run/bugs/table.json still find their bugs. If a change has moved them, the first 100 seeds must find about as
 # many bugs as they did when the table was measured. The short form searches for some frequent bugs, and must find them all.
 frequent=AcceptNotSynced,AdoptsNothing,AnsweredWhenProposed,DurableBeforeSync,QuorumIsHalf,ReadWithoutMajority,UnchangedNotRemembered
 holds PlantedBugsAreFound "$paxsim" bugs --seeds 100 $(short_or_nightly "--bug $frequent" --verify)

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/shrink/shrink.h"
+#include "sim/lib/shrink/shrink.h"
 #include "tests/tools/paxsim_commands/toy_subject.h"
 #include "tools/paxsim_commands/main.h"
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/run/subject.h"
-#include "sim/shrink/minimise.h"
+#include "sim/lib/run/subject.h"
+#include "sim/lib/shrink/minimise.h"
 
 namespace paxosstore::paxsim {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/kernel/sim_random.h"
+#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore::bench {
 namespace {

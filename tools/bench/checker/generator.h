@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "sim/check/register_history.h"
+#include "sim/lib/check/register_history.h"
 
 namespace paxosstore::bench {
 

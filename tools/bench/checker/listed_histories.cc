@@ -3,7 +3,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/check/formats/formats.h"
+#include "sim/lib/check/formats/formats.h"
 
 namespace paxosstore::bench {
 

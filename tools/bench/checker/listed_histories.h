@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/check/register_history.h"
+#include "sim/lib/check/register_history.h"
 
 namespace paxosstore::bench {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include "sim/check/register_check.h"
-#include "sim/check/register_evidence.h"
+#include "sim/lib/check/register_check.h"
+#include "sim/lib/check/register_evidence.h"
 
 namespace paxosstore::bench {
 namespace {

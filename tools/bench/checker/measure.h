@@ -10,7 +10,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
 #include "nlohmann/json.hpp"
-#include "sim/check/register_history.h"
+#include "sim/lib/check/register_history.h"
 #include "tools/bench/checker/isolated.h"
 
 namespace paxosstore::bench {

@@ -5,11 +5,11 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "sim/check/register_history.h"
+#include "sim/lib/check/register_history.h"
 
 namespace paxosstore::bench {
 
-// Returns the history of one register in the format `etcd` of sim/check/formats/formats.h.
+// Returns the history of one register in the format `etcd` of sim/lib/check/formats/formats.h.
 std::string EtcdText(const sim::RegisterHistory& history, const sim::Values& values);
 // Returns the history in the format `kv`. REQUIRES: there is no compare-and-set.
 std::string KvText(const sim::RegisterHistory& history, const sim::Values& values);

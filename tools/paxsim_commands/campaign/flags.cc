@@ -8,7 +8,7 @@
 #include "absl/strings/str_join.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/units.h"
-#include "sim/campaign/digest.h"
+#include "sim/lib/campaign/digest.h"
 #include "tools/paxsim_commands/commands.h"
 #include "tools/paxsim_commands/version.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "reports/campaign/campaign_report.h"
-#include "sim/campaign/campaign.h"
+#include "sim/lib/campaign/campaign.h"
 #include "tools/paxsim_commands/commands.h"
 
 namespace paxosstore::paxsim {

@@ -14,7 +14,7 @@
 #include "reports/campaign/report_builder.h"
 #include "reports/campaign/text.h"
 #include "reports/campaign/verdict.h"
-#include "sim/campaign/results_file.h"
+#include "sim/lib/campaign/results_file.h"
 #include "tools/paxsim_commands/campaign/kept_failures.h"
 #include "tools/paxsim_commands/campaign/stored_runs.h"
 #include "tools/paxsim_commands/commands.h"

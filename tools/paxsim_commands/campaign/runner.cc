@@ -12,7 +12,7 @@
 #include "reports/campaign/outputs.h"
 #include "reports/campaign/text.h"
 #include "reports/text_summary.h"
-#include "sim/os/host.h"
+#include "sim/lib/os/host.h"
 #include "tools/paxsim_commands/campaign/kept_failures.h"
 #include "tools/paxsim_commands/campaign/stored_runs.h"
 #include "tools/paxsim_commands/commands.h"

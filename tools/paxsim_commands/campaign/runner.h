@@ -15,8 +15,8 @@
 #include "reports/campaign/campaign_report.h"
 #include "reports/campaign/known_failures.h"
 #include "reports/campaign/report_builder.h"
-#include "sim/campaign/campaign.h"
-#include "sim/campaign/results_file.h"
+#include "sim/lib/campaign/campaign.h"
+#include "sim/lib/campaign/results_file.h"
 #include "tools/paxsim_commands/campaign/flags.h"
 
 namespace paxosstore::paxsim {

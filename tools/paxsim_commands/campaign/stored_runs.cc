@@ -8,11 +8,11 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 #include "net/console/progress_line.h"
-#include "sim/os/host.h"
-#include "sim/os/replace_file.h"
-#include "sim/os/worker_pool.h"
-#include "sim/shrink/failure_case.h"
-#include "sim/shrink/neighbours.h"
+#include "sim/lib/os/host.h"
+#include "sim/lib/os/replace_file.h"
+#include "sim/lib/os/worker_pool.h"
+#include "sim/lib/shrink/failure_case.h"
+#include "sim/lib/shrink/neighbours.h"
 #include "tools/paxsim_commands/failure_files.h"
 
 namespace paxosstore::reports {

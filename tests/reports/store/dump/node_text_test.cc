@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/store/world/disk_verbs.h"
+#include "sim/store/shards/disk_verbs.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::reports {

@@ -1,4 +1,4 @@
-#include "sim/store/bugs/seed_search.h"
+#include "sim/store/run/bugs/seed_search.h"
 
 #include <gtest/gtest.h>
 

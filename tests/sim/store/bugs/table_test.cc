@@ -1,8 +1,8 @@
-#include "sim/store/bugs/table.h"
+#include "sim/store/run/bugs/table.h"
 
 #include <gtest/gtest.h>
 
-#include "sim/store/bugs/document.h"
+#include "sim/store/run/bugs/document.h"
 #include "sim/store/run/planted.h"
 
 namespace paxosstore::paxsim {

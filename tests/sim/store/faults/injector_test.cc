@@ -1,7 +1,7 @@
 // What each kind of fault does to a world, when the injector carries it out.
 #include <gtest/gtest.h>
 
-#include "sim/store/faults/store_injector.h"
+#include "sim/store/run/faults/store_injector.h"
 
 namespace paxosstore::sim {
 namespace {

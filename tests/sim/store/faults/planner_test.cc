@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/store/faults/store_planner.h"
+#include "sim/store/run/faults/store_planner.h"
 
 namespace paxosstore::sim {
 namespace {

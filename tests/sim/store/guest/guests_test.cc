@@ -1,4 +1,4 @@
-#include "sim/store/guest/guests.h"
+#include "sim/store/shards/guest/guests.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -97,9 +97,9 @@ TEST_F(GuestsTest, TheBugOfOneGuestIsFound) {
 TEST_F(GuestsTest, AProgramThatIsNoGuestIsNamed) {
   EXPECT_EQ(guests_.Set(NodeId(1), "/no/such/program").message(),
             "/no/such/program: cannot be started: No such file or directory");
-  EXPECT_EQ(
-      guests_.Set(NodeId(1), "/bin/true").message(),
-      "/bin/true: is no guest: it does not speak the guest protocol (sim/store/guest/README.md)");
+  EXPECT_EQ(guests_.Set(NodeId(1), "/bin/true").message(),
+            "/bin/true: is no guest: it does not speak the guest protocol "
+            "(sim/store/shards/guest/README.md)");
 }
 
 TEST_F(GuestsTest, OraclesThatAGuestDoesNotAnswerAreNamedAndLeaveItAlone) {

@@ -1,7 +1,7 @@
 // A guest that announces the versions of the oldest supported build.
 #include <unistd.h>
 
-#include "sim/store/guest/guest_node.h"
+#include "sim/store/shards/guest/guest_node.h"
 
 int main() {
   const paxosstore::sim::GuestRole role{.reads_upto = paxosstore::storage::kOldestDataFormat,

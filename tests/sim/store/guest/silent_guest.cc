@@ -7,7 +7,7 @@
 
 #include "absl/strings/str_split.h"
 #include "core/base/check.h"
-#include "sim/store/guest/guest_node.h"
+#include "sim/store/shards/guest/guest_node.h"
 
 int main() {
   std::vector<paxosstore::guest::Look::At> cannot_tell;

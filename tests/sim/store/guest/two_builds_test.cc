@@ -6,10 +6,10 @@
 #include <string>
 
 #include "scenarios/loader.h"
-#include "sim/store/guest/guests.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
-#include "sim/store/world/world.h"
+#include "sim/store/shards/guest/guests.h"
+#include "sim/store/shards/world.h"
 #include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "sim/store/history/history.h"
-#include "sim/store/history/sequential.h"
+#include "sim/store/model/history/history.h"
+#include "sim/store/model/history/sequential.h"
 
 namespace paxosstore::sim {
 

@@ -1,4 +1,4 @@
-#include "sim/store/history/export/export.h"
+#include "sim/store/model/history/export/export.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -6,11 +6,11 @@
 
 #include "core/model/command_table.h"
 #include "scenarios/loader.h"
-#include "sim/check/formats/formats.h"
-#include "sim/check/register_check.h"
-#include "sim/store/history/export/export.h"
-#include "sim/store/history/file/history_file.h"
-#include "sim/store/history/linearizability.h"
+#include "sim/lib/check/formats/formats.h"
+#include "sim/lib/check/register_check.h"
+#include "sim/store/model/history/export/export.h"
+#include "sim/store/model/history/file/history_file.h"
+#include "sim/store/model/history/linearizability.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"
 

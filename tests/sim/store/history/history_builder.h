@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/store/history/history.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
 

@@ -1,4 +1,4 @@
-#include "sim/store/history/file/history_file.h"
+#include "sim/store/model/history/file/history_file.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

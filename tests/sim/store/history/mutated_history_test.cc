@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "core/model/whole_state.h"
-#include "sim/store/history/linearizability.h"
+#include "sim/store/model/history/linearizability.h"
 #include "tests/sim/store/history/brute_force.h"
 #include "tests/sim/store/history/history_builder.h"
 

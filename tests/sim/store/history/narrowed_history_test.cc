@@ -1,9 +1,9 @@
-#include "sim/store/history/narrowed_history.h"
+#include "sim/store/model/history/narrowed_history.h"
 
 #include <gtest/gtest.h>
 
-#include "sim/store/history/linearizability.h"
-#include "sim/store/history/witness.h"
+#include "sim/store/model/history/linearizability.h"
+#include "sim/store/model/history/witness.h"
 #include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {

@@ -4,7 +4,7 @@
 
 #include <rapidcheck.h>
 
-#include "sim/store/history/recorded_history.h"
+#include "sim/store/model/history/recorded_history.h"
 
 namespace paxosstore::sim {
 

@@ -2,8 +2,8 @@
 // replies are compared with Redis's in tests/differential.
 #include <gtest/gtest.h>
 
-#include "sim/store/history/file/history_file.h"
-#include "sim/store/history/linearizability.h"
+#include "sim/store/model/history/file/history_file.h"
+#include "sim/store/model/history/linearizability.h"
 #include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {

@@ -5,10 +5,10 @@
 #include <sstream>
 
 #include "core/model/whole_state.h"
-#include "sim/store/history/few_unanswered.h"
-#include "sim/store/history/file/history_file.h"
-#include "sim/store/history/linearizability.h"
-#include "sim/store/history/state_table.h"
+#include "sim/store/model/history/few_unanswered.h"
+#include "sim/store/model/history/file/history_file.h"
+#include "sim/store/model/history/linearizability.h"
+#include "sim/store/model/history/state_table.h"
 #include "tests/sim/store/history/brute_force.h"
 #include "tests/sim/store/history/history_builder.h"
 

@@ -1,9 +1,9 @@
-#include "sim/store/history/witness.h"
+#include "sim/store/model/history/witness.h"
 
 #include <gtest/gtest.h>
 
-#include "sim/store/history/linearizability.h"
-#include "sim/store/history/sequential.h"
+#include "sim/store/model/history/linearizability.h"
+#include "sim/store/model/history/sequential.h"
 #include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {

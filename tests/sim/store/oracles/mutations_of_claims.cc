@@ -1,6 +1,6 @@
 // Lies about what is chosen: learnt, sent, answered; and about the requests in it.
 #include "core/paxoslog/request_window.h"
-#include "sim/store/history/sequential.h"
+#include "sim/store/model/history/sequential.h"
 #include "sim/store/oracles/exactly_once.h"
 #include "tests/sim/store/oracles/mutation.h"
 #include "tests/sim/store/oracles/oracle_names.h"

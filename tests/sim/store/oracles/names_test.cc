@@ -39,9 +39,9 @@ Oracles InTheSources() {
     // These folders drive runs from outside or run other programs, and name no oracles of the
     // store.
     const std::string path = entry.path().string();
-    if (path.starts_with("sim/campaign/") || path.starts_with("sim/store/real/") ||
-        path.starts_with("sim/test/") || path.starts_with("sim/examples/") ||
-        path.starts_with("sim/properties/"))
+    if (path.starts_with("sim/lib/campaign/") || path.starts_with("sim/store/real/") ||
+        path.starts_with("sim/lib/test/") || path.starts_with("sim/examples/") ||
+        path.starts_with("sim/lib/properties/"))
       continue;
     const std::string text = ReadSource(entry.path());
     AddMatches(text, R"re(constexpr char k\w*Name\[\] = "([^"]+)")re", &oracles.names);

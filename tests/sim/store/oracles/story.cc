@@ -5,8 +5,8 @@
 #include <variant>
 
 #include "core/base/check.h"
-#include "sim/store/workload/client_pool.h"
-#include "sim/store/world/world.h"
+#include "sim/store/clients/workload/client_pool.h"
+#include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 namespace {

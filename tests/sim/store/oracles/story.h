@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/kernel/judge.h"
-#include "sim/store/history/history.h"
+#include "sim/lib/kernel/judge.h"
+#include "sim/store/model/history/history.h"
 #include "sim/store/oracles/report.h"
 
 namespace paxosstore::sim {

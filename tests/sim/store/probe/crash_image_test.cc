@@ -1,5 +1,5 @@
 // The images that are built, against the crashes that the simulated disk draws.
-#include "sim/store/probe/crash_image.h"
+#include "sim/store/oracles/probe/crash_image.h"
 
 #include <gtest/gtest.h>
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "sim/store/probe/damage_probe.h"
-#include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/oracles/probe/damage_probe.h"
+#include "sim/store/oracles/probe/power_cut_probe.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"

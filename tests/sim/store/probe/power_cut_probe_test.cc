@@ -1,8 +1,8 @@
-#include "sim/store/probe/power_cut_probe.h"
+#include "sim/store/oracles/probe/power_cut_probe.h"
 
 #include <gtest/gtest.h>
 
-#include "sim/store/workload/client_pool.h"
+#include "sim/store/clients/workload/client_pool.h"
 #include "tests/nightly/nightly.h"
 
 namespace paxosstore::sim {

@@ -6,10 +6,10 @@
 #include <memory>
 #include <string>
 
-#include "sim/kernel/sim_executor.h"
-#include "sim/store/probe/engine_probe.h"
-#include "sim/store/replica/small_engines.h"
-#include "sim/store/shadow/store_shadow.h"
+#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/oracles/probe/engine_probe.h"
+#include "sim/store/oracles/shadow/store_shadow.h"
+#include "sim/store/shards/small_engines.h"
 #include "storage/stores.h"
 
 namespace paxosstore::sim {

@@ -8,7 +8,7 @@
 
 #include <ostream>
 
-#include "sim/properties/generators.h"
+#include "sim/lib/properties/generators.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

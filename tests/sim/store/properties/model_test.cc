@@ -11,9 +11,9 @@
 #include <string>
 #include <utility>
 
-#include "sim/faults/injector.h"
-#include "sim/properties/fault_commands.h"
-#include "sim/properties/timeline.h"
+#include "sim/lib/faults/injector.h"
+#include "sim/lib/properties/fault_commands.h"
+#include "sim/lib/properties/timeline.h"
 #include "tests/sim/store/properties/generators.h"
 #include "tests/sim/store/world/cluster.h"
 

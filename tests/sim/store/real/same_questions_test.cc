@@ -2,10 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "core/model/command_table.h"
+#include "sim/store/clients/workload/client_draws.h"
+#include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/real/load.h"
 #include "sim/store/run/run.h"
-#include "sim/store/workload/client_draws.h"
-#include "sim/store/workload/command_maker.h"
 
 namespace paxosstore::paxsim::real {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <variant>
 
-#include "sim/store/faults/report_milestones.h"
+#include "sim/store/run/faults/report_milestones.h"
 #include "sim/store/run/run.h"
 
 namespace paxosstore::sim {

@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "sim/store/faults/store_planner.h"
-#include "sim/store/history/linearizability.h"
+#include "sim/store/model/history/linearizability.h"
+#include "sim/store/run/faults/store_planner.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "tests/sim/store/history/history_builder.h"

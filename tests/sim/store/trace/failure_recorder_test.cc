@@ -1,5 +1,5 @@
 // Of failures of many kinds, whom and what they are about. The failures are those of planted bugs.
-#include "sim/store/trace/failure_recorder.h"
+#include "sim/store/run/trace/failure_recorder.h"
 
 #include <gmock/gmock.h>
 

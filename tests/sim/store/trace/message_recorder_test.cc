@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "sim/machines/network_faults.h"
+#include "sim/lib/machines/network_faults.h"
 #include "tests/sim/store/trace/recorded_world.h"
 
 namespace paxosstore::sim {

@@ -1,8 +1,8 @@
 // What nodes are, from change to change; blocked links; faults of a plan.
 #include <gmock/gmock.h>
 
-#include "sim/store/faults/store_injector.h"
-#include "sim/store/world/disk_verbs.h"
+#include "sim/store/run/faults/store_injector.h"
+#include "sim/store/shards/disk_verbs.h"
 #include "tests/sim/store/trace/recorded_world.h"
 
 namespace paxosstore::sim {

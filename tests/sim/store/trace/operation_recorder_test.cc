@@ -1,5 +1,5 @@
 // What clients did, operation by operation and attempt by attempt.
-#include "sim/store/trace/operation_recorder.h"
+#include "sim/store/run/trace/operation_recorder.h"
 
 #include <gmock/gmock.h>
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/store/trace/store_recorder.h"
+#include "sim/store/run/trace/store_recorder.h"
 #include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {

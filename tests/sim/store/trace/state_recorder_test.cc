@@ -1,5 +1,5 @@
 // What replicas hold in memory and on their platters, and which entries are chosen.
-#include "sim/store/trace/state_recorder.h"
+#include "sim/store/run/trace/state_recorder.h"
 
 #include <gmock/gmock.h>
 

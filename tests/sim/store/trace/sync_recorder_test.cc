@@ -1,7 +1,7 @@
 // The syncs of all disks.
 #include <algorithm>
 
-#include "sim/store/world/disk_verbs.h"
+#include "sim/store/shards/disk_verbs.h"
 #include "tests/sim/store/trace/recorded_world.h"
 
 namespace paxosstore::sim {

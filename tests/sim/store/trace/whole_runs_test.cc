@@ -5,8 +5,8 @@
 #include <functional>
 #include <map>
 
-#include "sim/store/probe/crash_image.h"
-#include "sim/store/probe/image_recovery.h"
+#include "sim/store/oracles/probe/crash_image.h"
+#include "sim/store/oracles/probe/image_recovery.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"
 

@@ -1,4 +1,4 @@
-#include "sim/store/workload/command_maker.h"
+#include "sim/store/clients/workload/command_maker.h"
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@
 
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
-#include "sim/store/reference/reference.h"
+#include "sim/store/model/reference/reference.h"
 
 namespace paxosstore::sim {
 namespace {

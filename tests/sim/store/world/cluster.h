@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/store/world/world.h"
+#include "sim/store/shards/world.h"
 #include "tests/sim/store/history/history_builder.h"
 
 namespace paxosstore::sim {

@@ -1,6 +1,6 @@
 // A replica whose disk was emptied, rolled back or damaged comes back without ever breaking a
 // promise, and in the end the cluster is as it was.
-#include "sim/store/world/disk_verbs.h"
+#include "sim/store/shards/disk_verbs.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/store/world/disk_verbs.h"
-#include "sim/store/world/operator.h"
+#include "sim/store/shards/disk_verbs.h"
+#include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 

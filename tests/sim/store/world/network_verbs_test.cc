@@ -1,6 +1,6 @@
 // The verbs that harm links, each by itself.
-#include "sim/machines/network_faults.h"
-#include "sim/store/world/wire_size.h"
+#include "sim/lib/machines/network_faults.h"
+#include "sim/store/shards/wire_size.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {

@@ -4,9 +4,9 @@
 #include <map>
 
 #include "core/base/planted_bug.h"
-#include "sim/kernel/sometimes.h"
-#include "sim/machines/network_faults.h"
-#include "sim/store/world/disk_verbs.h"
+#include "sim/lib/kernel/sometimes.h"
+#include "sim/lib/machines/network_faults.h"
+#include "sim/store/shards/disk_verbs.h"
 #include "storage/entries/memory_file.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"

@@ -1,5 +1,5 @@
 // Two regions, each the home of half of the slots.
-#include "sim/store/world/operator.h"
+#include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/store/world/wire_size.h"
+#include "sim/store/shards/wire_size.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "sim/store/world/disk_verbs.h"
+#include "sim/store/shards/disk_verbs.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"
 

@@ -7,8 +7,8 @@
 
 #include "core/cluster/members_object.h"
 #include "core/paxoslog/default_object.h"
-#include "sim/store/world/disk_verbs.h"
-#include "sim/store/world/operator.h"
+#include "sim/store/shards/disk_verbs.h"
+#include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 

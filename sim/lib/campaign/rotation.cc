@@ -1,0 +1,32 @@
+#include "sim/lib/campaign/rotation.h"
+
+#include <vector>
+
+#include "sim/lib/kernel/sim_random.h"
+
+namespace paxosstore::paxsim {
+
+uint64_t RotatedPosition(uint64_t index, uint64_t length, std::string_view purpose) {
+  return (index % length + sim::SubSeed(index / length, purpose) % length) % length;
+}
+
+Turn TurnOfSeed(std::span<const sim::NamedCase> scenarios, uint64_t seed) {
+  std::vector<size_t> unweighted;
+  uint64_t block_length = 0;
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    block_length += scenarios[i].scenario->campaign_weight();
+    if (scenarios[i].scenario->campaign_weight() == 0) unweighted.push_back(i);
+  }
+  if (!unweighted.empty()) ++block_length;
+  const uint64_t block = (seed - 1) / block_length;
+  uint64_t position = RotatedPosition(seed - 1, block_length, "campaign block");
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    const uint64_t weight = scenarios[i].scenario->campaign_weight();
+    if (position < weight) return {i, block * weight + position};
+    position -= weight;
+  }
+  return {unweighted[RotatedPosition(block, unweighted.size(), "campaign round")],
+          block / unweighted.size()};
+}
+
+}  // namespace paxosstore::paxsim

@@ -1,0 +1,474 @@
+#include "sim/lib/disk/sim_disk.h"
+
+#include <algorithm>
+#include <list>
+#include <sstream>
+#include <utility>
+
+#include "core/base/status_macros.h"
+
+namespace paxosstore::sim {
+namespace {
+
+absl::Status NotFound(std::string_view name) {
+  return absl::NotFoundError(std::string(name) + ": no such file");
+}
+
+bool ValidName(std::string_view name) {
+  return !name.empty() && name.find('/') == std::string_view::npos && name != "." && name != "..";
+}
+
+// Passes the concatenated `parts` to `hook`, if it is set.
+void ReportOperation(absl::AnyInvocable<void(std::string)>& hook, const auto&... parts) {
+  if (!hook) [[likely]] {
+    return;
+  }
+  std::ostringstream text;
+  (text << ... << parts);
+  hook(text.str());
+}
+
+}  // namespace
+
+DiskModel::DiskModel(EventQueue* queue, ActorId actor, Decisions* decisions, DiskOptions options)
+    : queue_(queue), actor_(actor), decisions_(decisions), options_(options) {}
+
+RandomStream DiskModel::Choose(Purpose purpose) {
+  return decisions_->At(purpose, moments_.Next(actor_.value(), queue_->now()), actor_);
+}
+
+std::unique_ptr<SimDisk> DiskModel::Mount() { return std::unique_ptr<SimDisk>(new SimDisk(this)); }
+
+std::unique_ptr<SimDisk> DiskModel::MountWithFolders() {
+  directory_.DropOrphans();
+  std::unique_ptr<SimDisk> disk = Mount();
+  disk->has_folders_ = true;
+  return disk;
+}
+
+void DiskModel::Crash() {
+  mount_ = mount_.Next();
+  ++counters_.crashes;
+  NameFates names;
+  RandomStream stream = Choose(purposes::kCrashNames);
+  if (is_ext4()) {
+    journal_.Crash(stream, &names);
+    directory_.DropUnsynced();
+  } else {
+    directory_.Crash(stream, &names);
+  }
+  counters_.names_kept += names.kept;
+  counters_.names_lost += names.lost;
+  PageFates pages;
+  for (const auto& [name, file] : directory_.durable()) {
+    // The choice is keyed by the file name, so that the fate of one file does not depend on the
+    // others.
+    RandomStream fates = decisions_->At(
+        purposes::kCrashPages, {actor_.value(), queue_->now().ns, SubSeed(0, name)}, actor_);
+    const uint64_t lied_away = file->lied_away();
+    if (is_ext4()) {
+      file->CrashOnExt4(fates, &pages);
+    } else {
+      file->Crash(fates, options_.torn_inside_sector, &pages);
+    }
+    counters_.bytes_lied_away += file->lied_away() - lied_away;
+    damaged_ = damaged_ || file->lied_away() > lied_away;
+  }
+  Count(pages);
+}
+
+void DiskModel::ProcessKilled() { mount_ = mount_.Next(); }
+
+void DiskModel::Install(const std::string& name, std::string_view bytes) {
+  const bool is_folder = name.ends_with('/');
+  if (!is_folder) directory_.Remove(name);
+  if (directory_.Find(name) == nullptr) {
+    const SimDirectory::FilePtr file = directory_.Create(name);
+    if (!bytes.empty()) file->Write(0, bytes);
+    file->Commit(file->next_operation(), [](uint64_t, std::string_view) {});
+  } else if (directory_.durable().contains(name)) {
+    return;
+  }
+  CommitFolderNow(FolderOf(name));
+}
+
+void DiskModel::Uninstall(const std::string& name) {
+  if (name.ends_with('/')) CommitFolderNow(name);
+  directory_.Remove(name);
+  CommitFolderNow(FolderOf(name));
+}
+
+void DiskModel::CommitFolderNow(std::string_view folder) {
+  journal_.Commit(journal_.end());
+  directory_.CommitFolder(folder, directory_.next_operation());
+}
+
+void DiskModel::Count(const PageFates& fates) {
+  counters_.pages_kept += fates.kept;
+  counters_.pages_lost += fates.lost;
+  counters_.pages_torn += fates.torn;
+}
+
+absl::Status DiskModel::CheckNotFull(std::string_view file) {
+  if (!armed_.full) return absl::OkStatus();
+  ReportOperation(on_operation_, "finds no space for ", file);
+  ++counters_.refused_writes;
+  return absl::ResourceExhaustedError(std::string(file) + ": no space left on device");
+}
+
+void DiskModel::SetFull(bool full) {
+  if (full && options_.fills_within_bytes > 0) {
+    if (armed_.full || armed_.filling) return;
+    armed_.filling = true;
+    armed_.room = Choose(purposes::kStrayWrite).Below(options_.fills_within_bytes);
+    return;
+  }
+  armed_.full = full;
+  armed_.filling = false;
+  armed_.room = full ? kLastRoom : 0;
+}
+
+uint64_t DiskModel::TakeRoom(uint64_t bytes) {
+  if (!armed_.full && !armed_.filling) return bytes;
+  if (bytes > armed_.room) armed_.full = true;
+  const uint64_t taken = std::min(bytes, armed_.room);
+  armed_.room -= taken;
+  return taken;
+}
+
+void DiskModel::StallUntil(Instant until) { stalled_until_ = std::max(stalled_until_, until); }
+
+Instant DiskModel::SyncTime() {
+  RandomStream stream = Choose(purposes::kSyncTime);
+  const uint64_t bytes = counters_.bytes_written - bytes_at_last_sync_;
+  bytes_at_last_sync_ = counters_.bytes_written;
+  Instant begin = queue_->now();
+  if (options_.bytes_per_second > 0) {
+    const auto micros = static_cast<int64_t>(bytes * 1'000'000 / options_.bytes_per_second);
+    begin = busy_until_ = std::max(begin, busy_until_) + Microseconds(micros);
+  }
+  return std::max(stalled_until_, begin + Sample(options_.sync_latency, stream));
+}
+
+void DiskModel::Commit(SimDiskFile* file, uint64_t upto) {
+  file->Commit(upto, [this, file](uint64_t offset, std::string_view bytes) {
+    if (!stray_.empty()) WriteOverStray(file, offset, bytes);
+    if (on_durable_) on_durable_(file->name(), offset, bytes);
+  });
+}
+
+SyncNumber DiskModel::BeginSync() {
+  syncs_asked_ = syncs_asked_.Next();
+  if (sync_observer_ != nullptr) sync_observer_->OnSyncAsked(actor_, syncs_asked_);
+  return syncs_asked_;
+}
+
+void DiskModel::EndSync(SyncNumber number, SyncEnd end) {
+  if (sync_observer_ != nullptr) sync_observer_->OnSyncEnded(actor_, number, end);
+}
+
+absl::Status DiskModel::CompleteFileSync(const SimDirectory::FilePtr& file,
+                                         const PendingSyncs::Asked& asked) {
+  const uint64_t upto = asked.upto;
+  if (asked.fails) {
+    ++counters_.failed_syncs;
+    PageFates fates;
+    RandomStream stream = Choose(purposes::kFailedSync);
+    file->FailCommit(upto, stream, is_ext4() ? Ratio() : options_.torn_inside_sector, &fates);
+    Count(fates);
+    ReportOperation(on_operation_, "fails to sync ", file->name());
+    EndSync(asked.number, SyncEnd::kFailed);
+    return absl::DataLossError(file->name() + ": sync: input/output error");
+  }
+  ++counters_.syncs;
+  if (armed_.lying_syncs > 0) {
+    --armed_.lying_syncs;
+    ++counters_.lying_syncs;
+    file->Lie(upto, [this, &file](uint64_t offset, std::string_view bytes) {
+      if (on_durable_) on_durable_(file->name(), offset, bytes);
+    });
+    ReportOperation(on_operation_, "is told falsely that ", file->name(), " is synced");
+    EndSync(asked.number, SyncEnd::kLied);
+    return absl::OkStatus();
+  }
+  journal_.Commit(asked.journal);
+  const bool astray =
+      armed_.lost_writes > 0 || armed_.lost_tails > 0 || armed_.misdirected_writes > 0;
+  if (!astray || !CommitAstray(file, upto)) Commit(file.get(), upto);
+  ReportOperation(on_operation_, "has synced ", file->name());
+  EndSync(asked.number, SyncEnd::kOk);
+  return absl::OkStatus();
+}
+
+absl::StatusOr<SimDirectory::FilePtr> DiskModel::FindDurable(std::string_view file) const {
+  const auto it = directory_.durable().find(file);
+  if (it == directory_.durable().end()) return NotFound(file);
+  return it->second;
+}
+
+std::vector<std::string> DiskModel::DurableNames() const {
+  std::vector<std::string> names;
+  for (const auto& [name, file] : directory_.durable()) names.push_back(name);
+  return names;
+}
+
+absl::StatusOr<uint64_t> DiskModel::DurableSize(std::string_view file) const {
+  ASSIGN_OR_RETURN(const SimDirectory::FilePtr found, FindDurable(file));
+  return found->platter_size();
+}
+
+absl::StatusOr<std::string> DiskModel::DurableContents(std::string_view file, uint64_t offset,
+                                                       uint64_t length) const {
+  ASSIGN_OR_RETURN(const SimDirectory::FilePtr found, FindDurable(file));
+  std::string bytes;
+  found->ReadPlatter(offset, length, &bytes);
+  return bytes;
+}
+
+uint64_t DiskModel::DurableDigest() const {
+  uint64_t digest = 0;
+  for (const auto& [name, file] : directory_.durable()) {
+    for (const char c : name) digest = (digest ^ static_cast<unsigned char>(c)) * 0x100000001B3ull;
+    digest = (digest ^ file->PlatterDigest()) * 0x9E3779B97F4A7C15ull;
+  }
+  return digest;
+}
+
+// An open file: a handle to the inode that the name referred to when the file was opened.
+class SimDisk::OpenFile : public File {
+ public:
+  OpenFile(SimDisk* disk, SimDirectory::FilePtr file)
+      : disk_(disk),
+        file_(std::move(file)),
+        syncs_(
+            disk->model_->queue_, disk->model_->actor_,
+            [this](const PendingSyncs::Asked& asked) {
+              DiskModel& model = *disk_->model_;
+              model.AtBoundary();
+              const absl::Status status = model.CompleteFileSync(file_, asked);
+              model.AtBoundary();
+              return status;
+            },
+            [this](const PendingSyncs::Asked& asked) {
+              disk_->model_->EndSync(asked.number, SyncEnd::kLost);
+            }) {}
+
+  ~OpenFile() override {
+    for (const TimerId read : reads_) disk_->model_->queue_->Cancel(read);
+    if (emptied_ && disk_->Check().ok()) Journal(Ext4Journal::Change::kAllocation);
+  }
+
+  absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {
+    RETURN_IF_ERROR(disk_->Check());
+    const uint64_t end = offset + bytes.size();
+    const uint64_t grows = end > file_->size() ? end - file_->size() : 0;
+    const uint64_t lacks = grows - disk_->model_->TakeRoom(grows);
+    if (lacks > 0) bytes = bytes.substr(0, bytes.size() - std::min<uint64_t>(lacks, bytes.size()));
+    ++disk_->model_->counters_.writes;
+    disk_->model_->counters_.bytes_written += bytes.size();
+    ReportOperation(disk_->model_->on_operation_, "writes ", bytes.size(), " bytes at ", offset,
+                    " of ", file_->name());
+    if (!bytes.empty()) file_->Write(offset, bytes);
+    if (!bytes.empty() && grows > lacks) Journal(Ext4Journal::Change::kAppend);
+    return lacks == 0 ? absl::OkStatus() : disk_->model_->CheckNotFull(file_->name());
+  }
+
+  absl::Status ReadAt(uint64_t offset, uint64_t length, std::string* out) const override {
+    RETURN_IF_ERROR(disk_->Check());
+    uint64_t from = offset;
+    RETURN_IF_ERROR(disk_->model_->BeforeRead(*file_, &from, length));
+    file_->Read(from, length, out);
+    // A misdirected read returns as many bytes as the correct read would.
+    if (from != offset) out->resize(offset < size() ? std::min(length, size() - offset) : 0);
+    return absl::OkStatus();
+  }
+
+  bool TryReadAt(uint64_t offset, uint64_t length, std::string* out) override {
+    DiskModel& model = *disk_->model_;
+    return disk_->Check().ok() &&
+           !model.Choose(purposes::kDiskRead).Chance(model.options_.cache_misses) &&
+           File::TryReadAt(offset, length, out);
+  }
+
+  // The bytes are read at the completion, so they show everything that was overwritten meanwhile.
+  void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
+    if (!disk_->Check().ok()) return;
+    DiskModel& model = *disk_->model_;
+    RandomStream stream = model.Choose(purposes::kDiskRead);
+    const Duration takes = Sample(model.options_.sync_latency, stream) + model.options_.read_delay;
+    const auto read = reads_.emplace(reads_.end());
+    auto complete = [this, read, offset, length, done = std::move(done)]() mutable {
+      reads_.erase(read);
+      std::string bytes;
+      const absl::Status status = ReadAt(offset, length, &bytes);
+      if (!status.ok()) return std::move(done)(status);
+      std::move(done)(std::move(bytes));
+    };
+    *read = model.queue_->Schedule(std::max(model.stalled_until_, model.queue_->now() + takes),
+                                   model.actor_, EventKind::kSync, std::move(complete));
+  }
+
+  absl::StatusOr<uint64_t> Size() const override {
+    RETURN_IF_ERROR(disk_->Check());
+    return file_->size();
+  }
+
+  absl::Status Truncate(uint64_t size) override {
+    RETURN_IF_ERROR(disk_->Check());
+    RETURN_IF_ERROR(CheckSpace(size));
+    if (size == file_->size()) return absl::OkStatus();
+    ReportOperation(disk_->model_->on_operation_, "resizes ", file_->name(), " from ",
+                    file_->size(), " to ", size, " bytes");
+    file_->Truncate(size);
+    Journal(Ext4Journal::Change::kTruncation);
+    emptied_ = emptied_ || (size == 0 && disk_->model_->is_ext4());
+    return absl::OkStatus();
+  }
+
+  void Sync(Done done) override {
+    if (!disk_->Check().ok()) return;
+    const PendingSyncs::Asked asked = Ask();
+    ReportOperation(disk_->model_->on_operation_, "begins to sync ", file_->name());
+    syncs_.Add(disk_->model_->SyncTime(), asked, std::move(done));
+  }
+
+  absl::Status SyncNow() {
+    RETURN_IF_ERROR(disk_->Check());
+    return syncs_.CompleteNow(Ask());
+  }
+
+ private:
+  PendingSyncs::Asked Ask() {
+    DiskModel& model = *disk_->model_;
+    if (model.on_sync_asked_) model.on_sync_asked_();
+    PendingSyncs::Asked asked{file_->next_operation(), model.armed_.failed_syncs > 0};
+    if (asked.fails) --model.armed_.failed_syncs;
+    asked.number = model.BeginSync();
+    asked.journal = model.journal_.EndOf(*file_);
+    return asked;
+  }
+  uint64_t size() const { return file_->size(); }
+  void Journal(Ext4Journal::Change change) { disk_->model_->Journal(change, file_); }
+  // A full disk refuses only operations that grow the file.
+  absl::Status CheckSpace(uint64_t end) {
+    if (end <= file_->size()) return absl::OkStatus();
+    return disk_->model_->CheckNotFull(file_->name());
+  }
+
+  SimDisk* const disk_;
+  const SimDirectory::FilePtr file_;
+  PendingSyncs syncs_;
+  std::list<TimerId> reads_;  // the events that complete the asynchronous reads
+  bool emptied_ = false;      // whether ext4 allocates the file's blocks when it is closed
+};
+
+SimDisk::SimDisk(DiskModel* model)
+    : model_(model),
+      mount_(model->mount_),
+      life_(model->queue_->life(model->actor_)),
+      directory_syncs_(model->queue_, model->actor_, [model](const PendingSyncs::Asked& asked) {
+        model->AtBoundary();
+        ReportOperation(model->on_operation_, "has synced the directory ./",
+                        asked.folder.value_or(""));
+        ++model->counters_.syncs;
+        model->journal_.Commit(asked.journal);
+        if (asked.folder.has_value()) {
+          model->directory_.CommitFolder(*asked.folder, asked.upto);
+        } else {
+          model->directory_.Commit(asked.upto);
+        }
+        model->AtBoundary();
+        return absl::OkStatus();
+      }) {}
+
+SimDisk::~SimDisk() = default;
+
+absl::Status SimDisk::Check() const {
+  if (model_->mount_ == mount_ && model_->queue_->life(model_->actor_) == life_) [[likely]] {
+    return absl::OkStatus();
+  }
+  return absl::FailedPreconditionError("disk: the process that opened it has ended");
+}
+
+absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenMode mode) {
+  RETURN_IF_ERROR(Check());
+  if (!has_folders_ && !ValidName(name)) {
+    return absl::InvalidArgumentError(std::string(name) + ": not a file name");
+  }
+  SimDirectory::FilePtr file = model_->directory_.Find(name);
+  if (file == nullptr) {
+    if (mode == OpenMode::kExisting) return NotFound(name);
+    RETURN_IF_ERROR(model_->CheckNotFull(name));
+    ReportOperation(model_->on_operation_, "creates ", name);
+    file = model_->directory_.Create(name);
+    model_->Journal(Ext4Journal::Change::kName, file);
+  } else if (mode == OpenMode::kCreate) {
+    return absl::AlreadyExistsError(std::string(name) + ": file exists");
+  }
+  return std::make_unique<OpenFile>(this, std::move(file));
+}
+
+absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
+  RETURN_IF_ERROR(Check());
+  if (!has_folders_ && !ValidName(to))
+    return absl::InvalidArgumentError(std::string(to) + ": not a file name");
+  const SimDirectory::FilePtr file = model_->directory_.Find(from);
+  if (file == nullptr) return NotFound(from);
+  if (from == to) return absl::OkStatus();
+  if (model_->directory_.Find(to) != nullptr)
+    model_->Journal(Ext4Journal::Change::kAllocation, file);
+  ReportOperation(model_->on_operation_, "renames ", from, " to ", to);
+  model_->directory_.Rename(from, to);
+  model_->Journal(Ext4Journal::Change::kName, file);
+  return absl::OkStatus();
+}
+
+absl::Status SimDisk::Remove(std::string_view name) {
+  RETURN_IF_ERROR(Check());
+  const SimDirectory::FilePtr file = model_->directory_.Find(name);
+  if (file == nullptr) return NotFound(name);
+  // The old contents of a folder must not reappear in a later folder of the same name.
+  if (name.ends_with('/') && !model_->is_ext4()) {
+    model_->directory_.CommitFolder(name, model_->directory_.next_operation());
+  }
+  ReportOperation(model_->on_operation_, "removes ", name);
+  model_->directory_.Remove(name);
+  model_->Journal(Ext4Journal::Change::kName, file);
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<std::string>> SimDisk::List() const {
+  RETURN_IF_ERROR(Check());
+  std::vector<std::string> names;
+  for (const auto& [name, file] : model_->directory_.cached()) names.push_back(name);
+  return names;
+}
+
+void SimDisk::SyncDirectory(Done done) { SyncNames(std::nullopt, std::move(done)); }
+
+void SimDisk::SyncFolder(std::string_view folder, Done done) {
+  SyncNames(std::string(folder), std::move(done));
+}
+
+absl::Status SimDisk::SyncFolderNow(std::string_view folder) {
+  RETURN_IF_ERROR(Check());
+  if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
+  return directory_syncs_.CompleteNow(AskForNames(std::string(folder)));
+}
+
+absl::Status SimDisk::SyncNow(File& file) { return static_cast<OpenFile&>(file).SyncNow(); }
+
+PendingSyncs::Asked SimDisk::AskForNames(std::optional<std::string> folder) const {
+  return {.upto = model_->directory_.next_operation(),
+          .journal = model_->journal_.end(),
+          .folder = std::move(folder)};
+}
+
+void SimDisk::SyncNames(std::optional<std::string> folder, Done done) {
+  if (!Check().ok()) return;
+  const PendingSyncs::Asked asked = AskForNames(std::move(folder));
+  directory_syncs_.Add(model_->SyncTime(), asked, std::move(done));
+  if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
+}
+
+}  // namespace paxosstore::sim

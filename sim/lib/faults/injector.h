@@ -1,0 +1,97 @@
+// Carries out a fault plan on a simulation, and counts the faults.
+#ifndef PAXOSSTORE_SIM_LIB_FAULTS_INJECTOR_H_
+#define PAXOSSTORE_SIM_LIB_FAULTS_INJECTOR_H_
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "sim/lib/faults/condition.h"
+#include "sim/lib/faults/fault.h"
+#include "sim/lib/faults/fault_observer.h"
+#include "sim/lib/kernel/counts.h"
+#include "sim/lib/machines/simulation.h"
+
+namespace paxosstore::sim {
+
+class Injector {
+ public:
+  // Schedules the faults of `plan` in the event queue of `simulation`, which must outlive the
+  // injector, and must run no event after the injector is destroyed.
+  Injector(Simulation* simulation, FaultPlan plan);
+  virtual ~Injector();
+  Injector(const Injector&) = delete;
+  Injector& operator=(const Injector&) = delete;
+
+  // Makes `handler` carry out the faults of this kind. For a built-in kind, it replaces the usual
+  // effect.
+  using Handler = absl::AnyInvocable<void(const Fault&)>;
+  void Handle(FaultKind kind, Handler handler) { handlers_[kind] = std::move(handler); }
+  // Returns true if some fault is waiting for its condition.
+  bool waits() const { return !waiting_.empty(); }
+  // Triggers the faults that wait for `event`. Simulation::Reach has the same effect for a
+  // milestone without an object.
+  void OnMilestone(const MilestoneEvent& event);
+  // Sets the observer that is notified of each fault; null removes it. The observer must stay alive
+  // while it is set.
+  void set_observer(FaultObserver* observer) { observer_ = observer; }
+  // Drops the rest of the plan and ends all faults.
+  void Heal();
+  // Injects `fault` now, without its end. The fault need not be in the plan.
+  void Inject(const Fault& fault);
+  // Injects `fault` now, and ends it after Fault::lasts if that is set.
+  void Begin(const Fault& fault) { Begin(fault, nullptr); }
+  // Returns how many events of each kind have been injected.
+  const Counts& counts() const { return counts_; }
+  const FaultPlan& plan() const { return plan_; }
+  // Returns the faults of the plan that have a condition which was never met.
+  FaultPlan NeverFired() const;
+
+ protected:
+  // Called after each fault has taken effect.
+  virtual void OnApplied(const Fault&) {}
+  // Ends all faults of the simulation, as the last step of Heal.
+  virtual void EndFaults() { simulation_->HealAll(); }
+  // Returns the nodes in Fault::nodes, except Fault::node.
+  std::vector<NodeId> NodesOf(const Fault& fault) const;
+
+ private:
+  // A pending crash that happens `delay` after the node reaches the milestone `trigger`.
+  struct Armed {
+    Milestone trigger;
+    Duration delay;  // the time between the trigger and the crash
+  };
+
+  void ScheduleNext();
+  // Runs `work` after `delay` as an event of the simulator, unless all faults have ended by then.
+  void Later(Duration delay, absl::AnyInvocable<void()> work);
+  void OnMet(const Fault* planned, NodeId node);
+  // Injects `fault`, and schedules its end if Fault::lasts is set. `again`, if not null, is the
+  // planned fault that afterwards waits for its trigger condition once more.
+  void Begin(const Fault& fault, const Fault* again);
+  void Apply(const Fault& fault);
+  // Each of these functions applies `fault` and returns true if the fault belongs to its category
+  // (process, disk, links). Otherwise it returns false.
+  bool ApplyToProcess(const Fault& fault);
+  bool ApplyToDisk(const Fault& fault);
+  bool ApplyToLinks(const Fault& fault);
+  void ApplyToNetwork(const Fault& fault);
+  void SlowDisk(const Fault& fault);
+
+  Simulation* const simulation_;
+  const FaultPlan plan_;
+  std::map<uint64_t, Handler> handlers_;  // keyed by the hash of the kind
+  size_t next_ = 0;
+  TimerId timer_;
+  Counts counts_;
+  FaultObserver* observer_ = nullptr;
+  std::vector<Armed> armed_;  // each node's pending crash, indexed by node id
+  WaitingFaults waiting_;
+  std::vector<uint32_t> times_met_;  // how often each planned fault's condition was met
+  // Whether Heal was called; work scheduled by Later is then dropped.
+  bool healed_ = false;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_LIB_FAULTS_INJECTOR_H_

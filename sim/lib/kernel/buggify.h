@@ -1,0 +1,68 @@
+// Decides for one run where the code makes rare but legal choices (core/base/buggify.h). Each such
+// place in the code is a buggify point. The seed and the name of a point decide whether it is
+// active in this run. Whether an active point fires is an ordinary random choice of the actor whose
+// event runs.
+#ifndef PAXOSSTORE_SIM_LIB_KERNEL_BUGGIFY_H_
+#define PAXOSSTORE_SIM_LIB_KERNEL_BUGGIFY_H_
+
+#include <span>
+#include <vector>
+
+#include "absl/container/flat_hash_map.h"
+#include "core/base/buggify.h"
+#include "sim/lib/kernel/counts.h"
+#include "sim/lib/kernel/decisions.h"
+#include "sim/lib/kernel/event_queue.h"
+#include "sim/lib/kernel/sometimes.h"
+
+namespace paxosstore::sim {
+
+namespace purposes {
+// Whether a buggify point fires. Occasion::stream identifies the actor and the point.
+inline constexpr Purpose kBuggify("buggify", 19);
+}  // namespace purposes
+
+class Buggify final : public BuggifySource {
+ public:
+  // Installs this object as the thread's BuggifySource until it is destroyed. `active` is the
+  // chance that a point is active in this run. The choices of a point in `catalogue` are keyed by
+  // its position there, and those of other points by their names. `decisions` and `queue` must
+  // outlive this object.
+  Buggify(uint64_t seed, Ratio active, Decisions* decisions, const EventQueue* queue,
+          std::span<const PointInfo> catalogue = {});
+  ~Buggify();
+  Buggify(const Buggify&) = delete;
+  Buggify& operator=(const Buggify&) = delete;
+
+  bool Fires(BuggifyPoint point) override;
+  bool MayFire(BuggifyPoint point) override {
+    return !stopped_ && Find(point).chance.numerator != 0;
+  }
+  // Disables all buggify points, because liveness guarantees hold only without their rare choices.
+  void Stop() { stopped_ = true; }
+  // Returns how often each point has fired.
+  Counts counts() const;
+
+ private:
+  struct Point {
+    std::string_view name;
+    uint32_t key = 0;   // distinguishes the random choices of this point from those of others
+    Ratio chance = {};  // the chance that the point fires at a visit; zero if it is inactive
+    Moments moments = {};
+    uint64_t fired = 0;
+  };
+  // Returns the state of `point`, which is created at the first call.
+  Point& Find(BuggifyPoint point);
+
+  const uint64_t seed_;
+  const Ratio active_;
+  Decisions* const decisions_;
+  const EventQueue* const queue_;
+  std::vector<Point> points_;
+  absl::flat_hash_map<uint64_t, size_t> positions_;  // indexes into points_, by the name's hash
+  bool stopped_ = false;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_LIB_KERNEL_BUGGIFY_H_

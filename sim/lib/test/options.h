@@ -1,0 +1,69 @@
+// The settings of a simulated test, and the choices of a run that can be fixed in advance.
+#ifndef PAXOSSTORE_SIM_LIB_TEST_OPTIONS_H_
+#define PAXOSSTORE_SIM_LIB_TEST_OPTIONS_H_
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/faults/fault.h"
+#include "sim/lib/process/names.h"
+
+namespace paxsim {
+
+struct Options {
+  // GoogleTest runs this many seeds, from `first_seed` on. A campaign has its own number.
+  uint64_t seeds = 100;
+  uint64_t first_seed = 1;
+  // What a power cut may do to unsynced data.
+  DiskProfile disk = DiskProfile::kStrict;
+  // If true, datagrams are lost but never duplicated or reordered, like messages over TCP
+  // connections.
+  bool ordered_links = false;
+  // The one-way latency of a link, and the duration of a sync, while they have no fault.
+  LatencyModel link_latency = {Microseconds(200), Milliseconds(1), {}, {}};
+  LatencyModel sync_latency = {Microseconds(200), Milliseconds(1), {}, {}};
+  // The chance that each PAXSIM_BUGGIFY point is active in a run.
+  Ratio buggify = {1, 4};
+  // The clients continue for at least this long after the faults have ended.
+  Duration calm_time = Seconds(2);
+  // If true, a run with clients fails unless they get an operation acknowledged after the faults
+  // have ended.
+  bool require_progress = true;
+  // A run continues past violations whose text "oracle: what" contains one of these texts. A node
+  // that dies in such a way is restarted.
+  std::vector<std::string> continue_past = {};
+  // If this is not empty, the GoogleTest test passes only if some seed fails with this text in
+  // "oracle: what", and fails in the same way when it is run again.
+  std::string expect_failure = {};
+  // If true, each run has its own forked process, so that it starts with fresh global variables.
+  bool fork = true;
+  // A forked run that takes more real time than this fails as a hang.
+  Duration real_time_limit = Seconds(120);
+};
+
+// Identifies an operation of a client. Its random choices depend only on the seed and on these
+// numbers.
+struct ListedOperation {
+  uint32_t client = 0;  // from 1
+  uint64_t number = 0;  // from 1
+  Instant at = {};      // the operation begins then, or when the client's previous one has ended
+};
+
+// The parts of a run that are given instead of drawn from the seed.
+struct Plan {
+  std::optional<FaultPlan> faults = {};  // replaces the random faults of Sim::Faults
+  std::optional<std::vector<ListedOperation>> operations = {};  // in the order of their starts
+  std::vector<Restriction> restrictions = {};
+  // How long the clients continue after the faults have ended, if `operations` is set.
+  Duration calm_time = {};
+  // Each value gives the disks and the nodes other random choices, for the same faults and
+  // operations.
+  uint32_t variation = 0;
+};
+
+}  // namespace paxsim
+
+#endif  // PAXOSSTORE_SIM_LIB_TEST_OPTIONS_H_

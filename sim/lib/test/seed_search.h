@@ -1,0 +1,23 @@
+// Runs the seeds of one simulated test, as GoogleTest does.
+#ifndef PAXOSSTORE_SIM_LIB_TEST_SEED_SEARCH_H_
+#define PAXOSSTORE_SIM_LIB_TEST_SEED_SEARCH_H_
+
+#include <string>
+
+#include "sim/lib/test/test_case.h"
+
+namespace paxsim {
+
+// Runs the seeds that the test's Options name, until one fails. The first seed runs twice, to check
+// determinism. Returns "" if the test passes.
+// Otherwise returns a report with the failure, its shrunk story, and the commands that replay it.
+// The environment variables PAXSIM_SEEDS and PAXSIM_FIRST_SEED override the options of the same
+// names.
+std::string SearchSeeds(const TestCase& test);
+
+// Makes reports name the commands of paxsim::main, which `program` offers.
+void SetCommandProgram(std::string program);
+
+}  // namespace paxsim
+
+#endif  // PAXOSSTORE_SIM_LIB_TEST_SEED_SEARCH_H_

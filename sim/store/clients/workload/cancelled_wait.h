@@ -1,0 +1,75 @@
+// Tracks a blocking request, such as BLPOP, at its node and cancels it after a random time, as
+// CLIENT UNBLOCK or a closed connection does. The oracle "waiters wake" checks the answer.
+#ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CANCELLED_WAIT_H_
+#define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CANCELLED_WAIT_H_
+
+#include <cstdint>
+#include <optional>
+
+#include "core/messages/request.h"
+#include "sim/store/clients/workload/client_session.h"
+#include "sim/store/model/history/history.h"
+
+namespace paxosstore::sim {
+
+class CancelledWait {
+ public:
+  // Identifies the blocking request to track.
+  struct Target {
+    uint64_t number;  // the operation's sequence number within its client
+    History::Handle handle;
+    NodeId node;
+    uint64_t waiter;  // the id by which the node can cancel the request (Request::waiter)
+    // True if the request is part of a pipeline. It may then queue behind other requests, so its
+    // waiting time is not checked.
+    bool is_pipelined;
+  };
+
+  // Starts tracking the request, which has just arrived at its node, and draws its timeout. This
+  // object must live to the end of the run.
+  CancelledWait(const ClientSession* session, const Target& target);
+  CancelledWait(const CancelledWait&) = delete;
+  CancelledWait& operator=(const CancelledWait&) = delete;
+
+  // Returns the timeout after which the request is cancelled at the latest. Pauses of the node do
+  // not count.
+  Duration timeout() const { return timeout_max_; }
+  // Called when the node answers the request. Stops the timer, and fails the run if the node kept
+  // the request waiting for too long or wrongly refused it.
+  void OnReply(const Result& result);
+  // Returns true if the answer only confirms the cancellation, and so says nothing about the
+  // object.
+  bool IsCancellation(const Result& result) const;
+
+ private:
+  ReplicaHost& host() const;
+  // Returns the number of messages that the request's node has received from other nodes.
+  uint64_t CountHeard() const;
+  void NoteRefusals();
+  void TickLater();
+  void Tick(Duration step);
+  // Returns how long a node that receives no messages may keep the request waiting before it must
+  // refuse it, by the node's clock. Returns nullopt if one node alone may be a majority.
+  std::optional<Duration> IsolationBound() const;
+
+  const ClientSession* const session_;
+  const Target target_;
+  const Instant arrived_at_;
+  // The total number of requests that the nodes had refused at the last tick.
+  uint64_t refused_before_;
+  // When that number was last seen to grow.
+  std::optional<Instant> refused_at_;
+  const ConfigurationId configuration_;
+  Duration timeout_, timeout_max_;
+  bool with_error_ = false;
+  Duration waited_;
+  TimerId tick_;
+  Instant ticked_at_;  // the time of the last tick, by the node's clock
+  uint64_t heard_;
+  Duration isolated_for_;
+  std::optional<Instant> cancelled_at_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CANCELLED_WAIT_H_

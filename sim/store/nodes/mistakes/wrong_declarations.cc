@@ -1,0 +1,182 @@
+// Mistakes with the setting single_objects: declarations over existing keys, and outdated files.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "sim/store/nodes/mistakes/cases.h"
+#include "sim/store/nodes/mistakes/config_edits.h"
+#include "sim/store/nodes/operator/node_requests.h"
+#include "sim/store/nodes/operator/procedure_steps.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr char kDeclared[] = "{ databases: 3 prefixes: \"op:one:\" }", kUndeclared[] = "{ }";
+
+// Changes the declarations while it writes keys with their prefix. Each key is written with one
+// value, and never again once its deletion has begun, so late writes cannot mislead the oracle.
+class Redeclaration {
+ public:
+  explicit Redeclaration(Mistake& mistake) : mistake_(mistake), cluster_(mistake.cluster()) {}
+
+  // Requests `declarations` in all files while a key prevents them. Then deletes the key, and
+  // writes another one at the moment of the change.
+  void ChangeTo(const std::string& declarations) {
+    InsistOnNewKey();
+    for (const NodeId node : cluster_.nodes()) {
+      EditFile(node, declarations);
+      ReadKeysAt(node);
+    }
+    mistake_.ExpectLog(mistake_.victim(), "is refused: the key \"op:one:");
+    ReadKeysEverywhere();
+    DeleteKeys();
+    WriteDuringChange();
+    mistake_.desk().Sleep(Milliseconds(300));
+    ReadKeysEverywhere();
+    mistake_.Expect([&] { return DeleteKeys() && AllHave(declarations); }, kMistakeHarmlessName,
+                    "the nodes do not agree on single_objects " + declarations);
+  }
+
+  // Starts the victim with a file from before the declarations, and perhaps with an empty disk.
+  void UseOutdatedFile() {
+    InsistOnNewKey();
+    const bool loses_disk = mistake_.Choose(3) != 0 && cluster_.ClaimDataLoss();
+    mistake_.Reboot(mistake_.victim(), [&](MachineFiles& files) {
+      files.config = WithConfigField(files.config, "single_objects", kUndeclared);
+      if (loses_disk) files.data.clear();
+    });
+    mistake_.Expect([&] { return ReadKeysAt(mistake_.victim()); }, kMistakeHarmlessName,
+                    "the node does not serve the keys of the declared prefix");
+    mistake_.Expect([&] { return UseDatabase(); }, kMistakeHarmlessName,
+                    "the node does not serve the declared database");
+    mistake_.ExpectWhole();
+    ReadKeysEverywhere();
+  }
+
+ private:
+  std::vector<model::Reply> Send(NodeId node, const std::vector<CommandWords>& commands) {
+    return Ask(mistake_.desk(), cluster_.status().AddressOf(node), commands, Milliseconds(500));
+  }
+  static bool AreAnswers(const std::vector<model::Reply>& replies, size_t count) {
+    return replies.size() == count &&
+           std::ranges::count(replies, model::Reply::Kind::kError, &model::Reply::kind) == 0;
+  }
+  bool DoAtAnyNode(const CommandWords& command) {
+    return std::ranges::any_of(AnsweringNodes(cluster_),
+                               [&](NodeId node) { return AreAnswers(Send(node, {command}), 1); });
+  }
+
+  void EditFile(NodeId node, const std::string& declarations) {
+    Computer& computer = cluster_.computer(node);
+    const std::string old = computer.ReadTree(kConfigDirectory)[kConfigFile];
+    if (old.empty()) return;
+    const std::string text = WithConfigField(old, "single_objects", declarations);
+    if (!computer.busy() && !cluster_.status().IsSettledMember(node))
+      return computer.WriteTree(kConfigDirectory, {{kConfigFile, text}});
+    mistake_.Reboot(node, [&](MachineFiles& files) { files.config = text; });
+    mistake_.desk().WaitUntil([&] { return computer.serves(); }, Milliseconds(300));
+  }
+
+  // Returns whether a node has acknowledged the key that is last in `attempted_`.
+  bool WriteLastKey() {
+    if (!DoAtAnyNode({"SET", attempted_.back(), "v"})) return false;
+    acknowledged_.push_back(attempted_.back());
+    return true;
+  }
+  void NameNewKey() { attempted_.push_back("op:one:" + std::to_string(attempted_.size())); }
+  void InsistOnNewKey() {
+    NameNewKey();
+    mistake_.Expect([&] { return WriteLastKey(); }, kMistakeHarmlessName,
+                    "no node accepts " + attempted_.back());
+  }
+  // Writes a key soon after the change has begun, or at a node that has not learned of its end.
+  void WriteDuringChange() {
+    RandomStream random = mistake_.desk().Draw("write during a declaration");
+    const bool is_early = random.Below(3) == 0;
+    const auto has_logged = [&](NodeId node) {
+      return cluster_.status().IsSettledMember(node) &&
+             mistake_.HasLogged(node,
+                                is_early ? "single_objects: changing" : "single_objects: agreed");
+    };
+    const Instant deadline = cluster_.now() + Seconds(5);
+    while (cluster_.now() < deadline && std::ranges::none_of(cluster_.nodes(), has_logged))
+      mistake_.desk().Sleep(Milliseconds(1));
+    if (is_early) mistake_.desk().Sleep(random.Between({}, Milliseconds(4 << random.Below(7))));
+    for (const NodeId node : AnsweringNodes(cluster_)) {
+      if (!is_early && has_logged(node)) continue;
+      NameNewKey();
+      if (AreAnswers(Send(node, {{"SET", attempted_.back(), "v"}}), 1))
+        acknowledged_.push_back(attempted_.back());
+    }
+  }
+  bool DeleteKeys() {
+    acknowledged_.clear();
+    return std::ranges::all_of(attempted_, [&](const std::string& key) {
+      return DoAtAnyNode({"DEL", key});
+    });
+  }
+
+  // Fails the run if `node` misses an acknowledged key. Returns whether it has answered for all.
+  bool ReadKeysAt(NodeId node) {
+    return cluster_.serving(node) &&
+           std::ranges::all_of(acknowledged_, [&](const std::string& key) {
+             const std::vector<model::Reply> replies = Send(node, {CommandWords{"GET", key}});
+             if (!AreAnswers(replies, 1)) return false;
+             if (replies[0].text != "v")
+               mistake_.Fail(
+                   kMistakeHarmlessName,
+                   "node " + ToString(node) + " does not find the acknowledged key " + key);
+             return true;
+           });
+  }
+  void ReadKeysEverywhere() {
+    for (const NodeId node : AnsweringNodes(cluster_)) ReadKeysAt(node);
+  }
+
+  // Runs a transaction on several keys of database 3, which must not see a key of database 0. The
+  // transaction leaves no key behind. Returns whether the victim has answered.
+  bool UseDatabase() {
+    const std::vector<CommandWords> commands = {{"SELECT", "3"},
+                                                {"MULTI"},
+                                                {"MSET", "op:a", "1", "op:b", "2"},
+                                                {"DEL", "op:a", "op:b", attempted_.back()},
+                                                {"EXEC"}};
+    const std::vector<model::Reply> replies = Send(mistake_.victim(), commands);
+    if (!AreAnswers(replies, commands.size())) return false;
+    if (replies.back() != model::Reply::Array({model::Reply::Ok(), model::Reply::Integer(2)}))
+      mistake_.Fail(kMistakeHarmlessName, "database 3 answers " + ToString(replies.back()));
+    return true;
+  }
+
+  bool AllHave(const std::string& declarations) {
+    return std::ranges::all_of(cluster_.status().settled_members(), [&](NodeId node) {
+      return AskFields(mistake_.desk(), node, {"INFO", "consensus"})["single_objects"] ==
+             declarations;
+    });
+  }
+
+  Mistake& mistake_;
+  NodeCluster& cluster_;
+  std::vector<std::string> attempted_;
+  std::vector<std::string> acknowledged_;  // the keys that must exist
+};
+
+}  // namespace
+
+bool UseWrongDeclarations(Mistake& mistake) {
+  NodeCluster& cluster = mistake.cluster();
+  for (const NodeId node : cluster.nodes()) {
+    const std::string config = cluster.computer(node).ReadTree(kConfigDirectory)[kConfigFile];
+    if (PlaysOldVersion(cluster, node) || config.find("single_objects") != config.npos)
+      return false;
+  }
+  Redeclaration steps(mistake);
+  steps.ChangeTo(kDeclared);
+  steps.UseOutdatedFile();
+  // In the other runs the declarations stay for the procedures and mistakes that follow.
+  if (mistake.Choose(4) != 3) steps.ChangeTo(kUndeclared);
+  mistake.ExpectWhole();
+  return true;
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,81 @@
+#include "sim/store/nodes/operator/backups.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/store/nodes/operator/node_control.h"
+#include "sim/store/nodes/operator/procedure_steps.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr char kBackupFile[] = "keys.backup";
+
+}  // namespace
+
+std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
+  NodeCluster& cluster = desk.cluster();
+  const auto is_old = [&](NodeId node) { return PlaysOldVersion(cluster, node); };
+  if (std::ranges::any_of(cluster.nodes(), is_old)) return std::nullopt;
+  const Instant start = cluster.now();
+  RandomStream random = desk.Draw("operator's backup");
+  // A page of a backup has 256 objects of one shard.
+  // With tiny queues or internal limits, writing and listing more keys than that would take
+  // minutes.
+  const ShardOptions& shard = cluster.world().shard;
+  const bool has_room = std::min(shard.queue_total_max, shard.queue_per_object_max) >= 256 &&
+                        shard.internal_limit_max >= 256;
+  const uint32_t count =
+      random.Below(3) == 2 && has_room ? 300 * std::min(cluster.world().shards, 2u) : 28;
+  TakenBackup backup{{}, KeyBatch::Write(desk, count)};
+  if (is_quiet) {
+    KeySpace::AddUnusualKeys(desk);
+    backup.all_keys = KeySpace::Read(desk, "before `backup`");
+  }
+  bool kills = random.Below(3) == 2;
+  const bool is_taken = Insist(desk, "take a backup", [&] {
+    OperatorDesk::Invocation invocation{
+        {"backup", DrawMemberAddress(desk), WorkPath(kBackupFile), "--timeout", "30"}};
+    if (std::exchange(kills, false)) invocation.kill_after = DrawKillTime(desk);
+    OperatorDesk::Outcome outcome = desk.Run(invocation);
+    const bool has_file = outcome.files.contains(kBackupFile);
+    if (outcome.code.has_value() && has_file != (outcome.code == 0)) {
+      cluster.judge().Fail(kCommandsDoWhatTheySayName, std::string("`backup` leaves ") +
+                                                           (has_file ? "a" : "no") +
+                                                           " file after " + Describe(outcome));
+    }
+    if (outcome.code.value_or(0) != 0 && backup.keys.complete() && NothingHinders(cluster, start) &&
+        cluster.status().QuietSince(start))
+      cluster.judge().Fail(kCommandsSucceedName, "`backup` ends with " + Describe(outcome));
+    // The file appears only when it is complete, so that of a killed command counts too.
+    backup.contents = outcome.files[kBackupFile];
+    return has_file ? absl::OkStatus() : StatusOf(outcome);
+  });
+  if (!is_taken) return std::nullopt;
+  return backup;
+}
+
+void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
+  NodeCluster& cluster = desk.cluster();
+  const Instant start = cluster.now();
+  if (backup.all_keys.has_value()) backup.all_keys->Destroy(desk);
+  backup.keys.Destroy(desk);
+  const auto run = [&](std::optional<Duration> kill_after) {
+    return desk.Run({{"restore", DrawMemberAddress(desk), WorkPath(kBackupFile)},
+                     {{kBackupFile, backup.contents}},
+                     kill_after});
+  };
+  if (desk.Draw("operator's restore").Below(3) == 2) run(DrawKillTime(desk));
+  const bool has_ended = Insist(desk, "restore a backup", [&] {
+    const OperatorDesk::Outcome outcome = run(std::nullopt);
+    if (outcome.code != 0 && NothingHinders(cluster, start))
+      cluster.judge().Fail(kCommandsSucceedName, "`restore` ends with " + Describe(outcome));
+    return StatusOf(outcome);
+  });
+  if (!has_ended) return;
+  const std::string occasion = "after `backup` and `restore`";
+  backup.keys.Verify(desk, kCopiesAreCompleteName, occasion);
+  if (backup.all_keys.has_value()) backup.all_keys->Verify(desk, occasion);
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,260 @@
+#include "sim/store/nodes/operator/data_folders.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_join.h"
+#include "sim/store/nodes/operator/key_batch.h"
+#include "sim/store/nodes/operator/key_space.h"
+#include "sim/store/nodes/operator/node_control.h"
+#include "sim/store/nodes/operator/procedure_steps.h"
+#include "sim/store/nodes/operator/slot_holders.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// Returns the settled members, beginning at a random one.
+std::vector<NodeId> RotatedMembers(OperatorDesk& desk) {
+  const std::set<NodeId>& settled = desk.cluster().status().settled_members();
+  std::vector<NodeId> members(settled.begin(), settled.end());
+  std::ranges::rotate(members, std::ranges::find(members, DrawMember(desk)));
+  return members;
+}
+
+// Returns as few of `members` as are certain to be a majority of the replicas of each key.
+std::vector<NodeId> MajorityAmong(const NodeCluster& cluster, std::vector<NodeId> members) {
+  members.resize(HasZones(cluster.world()) ? members.size() - 1 : members.size() / 2 + 1);
+  return members;
+}
+
+// Appends the data directories of `nodes` to the command line `words`. The command gets copies from
+// one instant, which are what a kill of the nodes would leave.
+OperatorDesk::Invocation WithFolders(NodeCluster& cluster, std::vector<std::string> words,
+                                     const std::vector<NodeId>& nodes) {
+  OperatorDesk::Invocation invocation{std::move(words)};
+  for (const NodeId node : nodes) {
+    const std::string folder = "data-" + ToString(node);
+    invocation.arguments.push_back(WorkPath(folder));
+    for (auto& [path, contents] : cluster.computer(node).ReadTree(kDataDirectory))
+      invocation.files[folder + "/" + path] = std::move(contents);
+  }
+  return invocation;
+}
+
+// Returns true if the directories must be intact: no disk has had a fault, and no node has started
+// since the cluster had `starts` starts. All members but `stopped` must serve.
+bool AreFoldersIntact(NodeCluster& cluster, uint64_t starts, NodeId stopped = {}) {
+  const DiskCounters counters = cluster.disk_counters();
+  return cluster.starts() == starts && counters.failed_syncs == 0 && counters.refused_writes == 0 &&
+         std::ranges::all_of(cluster.status().settled_members(),
+                             [&](NodeId node) { return node == stopped || cluster.serving(node); });
+}
+
+// A node that the operator has stopped, and its command (DisableNode).
+using StoppedNode = std::optional<std::pair<NodeId, Computer::Command>>;
+
+StoppedNode StopIfServing(OperatorDesk& desk, NodeId node) {
+  NodeCluster& cluster = desk.cluster();
+  if (!cluster.serving(node)) return std::nullopt;
+  cluster.status().Disturb();
+  Computer::Command command = DisableNode(cluster, node);
+  StopNode(desk, node);
+  return std::pair(node, std::move(command));
+}
+
+// Half of the time, stops one of `sources`, so that its directory misses the next writes.
+StoppedNode MaybeStopOneOf(OperatorDesk& desk, const std::vector<NodeId>& sources) {
+  RandomStream random = desk.Draw("operator's stale directory");
+  if (sources.size() < 2 || random.Below(2) == 0) return std::nullopt;
+  return StopIfServing(desk, sources[random.Below(sources.size())]);
+}
+
+// Judges `export` of the intact directories of a majority, which were copied after `keys` were
+// written. `is_healthy` tells that the cluster was healthy before that.
+void JudgeExport(NodeCluster& cluster, const OperatorDesk::Outcome& outcome, const KeyBatch& keys,
+                 bool is_healthy) {
+  // The exit code 1 is possible while a node copies the elements of an object.
+  if (is_healthy && outcome.code != 0 && outcome.code != 1)
+    cluster.judge().Fail(kCommandsSucceedName, "`export` ends with " + Describe(outcome));
+  const std::optional<std::string> missing = keys.FindMissingFrom(outcome.output);
+  if (outcome.code == 0 && missing.has_value())
+    cluster.judge().Fail(kCopiesAreCompleteName, "`export` lacks the acknowledged key " + *missing);
+}
+
+// Returns the files below `folder`, which ends with a slash.
+FileTree FilesBelow(const FileTree& files, const std::string& folder) {
+  FileTree below;
+  for (const auto& [path, contents] : files) {
+    if (path.starts_with(folder) && path != folder) below[path.substr(folder.size())] = contents;
+  }
+  return below;
+}
+
+// Returns the new data directory of `node`, from the files of a `complete` and of an `interrupted`
+// run of `recover`. A node accepts any directory that has an IDENTITY. So if the interrupted run
+// has left such a directory, that one is used, and it must have all files.
+FileTree RecoveredFolder(NodeCluster& cluster, NodeId node, const FileTree& complete,
+                         const FileTree& interrupted) {
+  const std::string folder = "new/node-" + ToString(node) + "/";
+  if (!interrupted.contains(folder + "IDENTITY")) return FilesBelow(complete, folder);
+  for (const auto& [path, contents] : FilesBelow(complete, folder)) {
+    const bool is_temporary = path.ends_with("-new");
+    if (is_temporary || interrupted.contains(folder + path)) continue;
+    cluster.judge().Fail(kCopiesAreCompleteName, "a killed `recover` has left " + folder +
+                                                     " with an IDENTITY, but without " + path);
+  }
+  return FilesBelow(interrupted, folder);
+}
+
+}  // namespace
+
+void InspectFolder(OperatorDesk& desk, NodeId node) {
+  NodeCluster& cluster = desk.cluster();
+  if (!cluster.status().IsSettledMember(node)) return;
+  const uint64_t starts = cluster.starts();
+  const bool is_healthy = RunHealth(desk).code == 0;
+  const bool is_intact = is_healthy && AreFoldersIntact(cluster, starts);
+  const OperatorDesk::Invocation folder = WithFolders(cluster, {}, {node});
+  RandomStream random = desk.Draw("operator's inspection");
+  std::vector<std::vector<std::string>> commands = {
+      {"log", "verify"}, {"engine", "stats"}, {"log", "dump", "--limit", "300"}};
+  if (random.Below(2) == 1 && !cluster.world().objects.empty())
+    commands.back().insert(commands.back().end(), {"--object", cluster.world().objects.front()});
+  for (std::vector<std::string>& words : commands) {
+    words.push_back(folder.arguments.front());
+    if (random.Below(2) == 1) words.push_back("--json");
+    const OperatorDesk::Outcome outcome = desk.Run({words, folder.files});
+    const std::string name = "`" + words[0] + " " + words[1] + "`";
+    if (is_intact && outcome.code != 0)
+      cluster.judge().Fail(kCommandsSucceedName, name + " ends with " + Describe(outcome));
+    for (const auto& [path, contents] : folder.files) {
+      if (!outcome.files.contains(path) || outcome.files.at(path) != contents)
+        cluster.judge().Fail(kCommandsDoWhatTheySayName, name + " has changed " + path);
+    }
+  }
+}
+
+void ExportFolders(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  const uint64_t starts = cluster.starts();
+  const bool is_healthy = RunHealth(desk).code == 0;
+  const std::vector<NodeId> sources = MajorityAmong(cluster, RotatedMembers(desk));
+  const PlannedOperation planned(cluster);
+  auto stopped = is_healthy ? MaybeStopOneOf(desk, sources) : std::nullopt;
+  const KeyBatch keys = KeyBatch::Write(desk);
+  const bool is_intact = AreFoldersIntact(cluster, starts, stopped ? stopped->first : NodeId());
+  const OperatorDesk::Outcome outcome = desk.Run(WithFolders(cluster, {"export"}, sources));
+  if (stopped.has_value()) EnableNode(desk, stopped->first, std::move(stopped->second));
+  if (is_intact) JudgeExport(cluster, outcome, keys, is_healthy);
+}
+
+void RecoverLostKeys(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  const std::vector<NodeId> members = RotatedMembers(desk);
+  const std::optional<SlotHolders> holders = AskSlotHolders(desk);
+  if (members.size() != 3 || !holders.has_value() || holders->changed()) return;
+  const NodeId survivor = members.front();
+  const KeyBatch keys = KeyBatch::Write(desk);
+  // A read makes the survivor fetch the keys that it lacks.
+  keys.Verify(desk, kCommandsDoWhatTheySayName, "before the loss of two disks", survivor);
+  const PlannedOperation planned(cluster);
+  cluster.status().Disturb();
+  StopNode(desk, survivor);
+  desk.Act([&] {
+    for (const NodeId node : members) cluster.KillProcess(node);
+  });
+  for (const NodeId node : members) {
+    for (uint32_t shard = 0; node != survivor && shard < cluster.world().shards; ++shard)
+      cluster.computer(node).RemoveTree(kDataDirectory + ("/shard-" + std::to_string(shard)));
+  }
+  for (const NodeId node : members) StartNode(desk, node);
+  const bool is_done = Insist(desk, "recover the lost keys", [&] {
+    return StatusOf(desk.Run(
+        {{"recover-keys", WorkPath(kConfigFile), "--yes"}, ToolFilesOf(cluster, survivor).files}));
+  });
+  if (is_done) keys.Verify(desk, kCommandsDoWhatTheySayName, "after `recover-keys`");
+}
+
+void RecoverNewCluster(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  RandomStream random = desk.Draw("operator's recovery");
+  std::vector<NodeId> members = RotatedMembers(desk);
+  std::vector<NodeId> sources = MajorityAmong(cluster, members);
+  const bool has_majority = HasZones(cluster.world()) || random.Below(3) != 2;
+  if (!has_majority) sources.resize(1);
+  const PlannedOperation planned(cluster);
+  // A single source misses these writes, and may then copy their elements without their entries.
+  auto away =
+      has_majority || members.size() < 3 ? std::nullopt : StopIfServing(desk, sources.front());
+  KeySpace::AddUnusualKeys(desk);
+  if (away.has_value()) {
+    EnableNode(desk, away->first, std::move(away->second));
+    if (!InsistOnHealth(desk)) return;
+  }
+  const KeySpace all_keys = KeySpace::Read(desk, "before `recover`");
+  MaybeStopOneOf(desk, sources);
+  const KeyBatch keys = KeyBatch::Write(desk, 28);
+  // The directories of nodes without slots add nothing, and must do no harm.
+  for (const NodeId node : AnsweringNodes(cluster)) {
+    if (!cluster.status().IsSettledMember(node)) sources.push_back(node);
+  }
+  cluster.status().Disturb();
+  desk.Act([&] {
+    for (const NodeId node : cluster.nodes()) {
+      DisableNode(cluster, node);
+      cluster.Crash(node);
+    }
+  });
+
+  if (has_majority)
+    JudgeExport(cluster, desk.Run(WithFolders(cluster, {"export"}, sources)), keys,
+                /*is_healthy=*/true);
+
+  members.resize(members.size() >= 5 ? 5 : members.size() >= 3 ? 3 : 1);
+  std::ranges::sort(members);
+  NodeFile file;
+  file.cluster = "recovered";
+  std::vector<std::string> ids;
+  for (const NodeId node : members) {
+    file.nodes.push_back({node, cluster.HostOf(node), ""});
+    ids.push_back(ToString(node));
+  }
+  OperatorDesk::Invocation recover =
+      WithFolders(cluster,
+                  {"recover", "--nodes", absl::StrJoin(ids, ","), "--cluster", file.cluster, "--to",
+                   WorkPath("new"), "--yes"},
+                  sources);
+  // A single source may also have lost the files of an engine.
+  if (!has_majority && random.Below(2) == 0)
+    std::erase_if(recover.files,
+                  [](const auto& one) { return one.first.find("/lsm-") != std::string::npos; });
+  const OperatorDesk::Outcome outcome = desk.Run(recover);
+  // The exit code 1 says that some data is incomplete, which the nodes cannot repair. A healthy
+  // cluster has none, but one directory alone may lack the newest elements of an object.
+  if (outcome.code != 0 && (outcome.code != 1 || has_majority))
+    return cluster.judge().Fail(kCommandsSucceedName, "`recover` ends with " + Describe(outcome));
+  const FileTree interrupted = RunAndKill(desk, recover, outcome).files;
+
+  for (const NodeId node : cluster.nodes())
+    cluster.status().SetSettled(node, std::ranges::count(members, node) > 0);
+  for (const NodeId node : members) {
+    Computer& computer = cluster.computer(node);
+    file.self = node;
+    computer.RemoveTree(kDataDirectory);
+    computer.WriteTree(kDataDirectory, RecoveredFolder(cluster, node, outcome.files, interrupted));
+    computer.WriteTree(kConfigDirectory, {{kConfigFile, cluster.TextOf(file)}});
+    cluster.InstallNode(node);
+    StartNode(desk, node);
+  }
+  if (!InsistOnHealth(desk)) return;
+  // A minority may lack writes, but each key has to be consistent in itself.
+  if (!has_majority) return static_cast<void>(KeySpace::Read(desk, "after `recover`"));
+  keys.Verify(desk, kCopiesAreCompleteName, "after `recover` from a majority");
+  all_keys.Verify(desk, "after `recover` from a majority", keys.prefix());
+}
+
+}  // namespace paxosstore::sim

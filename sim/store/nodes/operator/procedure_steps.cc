@@ -1,0 +1,74 @@
+#include "sim/store/nodes/operator/procedure_steps.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/store/nodes/operator/node_control.h"
+
+namespace paxosstore::sim {
+
+bool Insist(OperatorDesk& desk, const std::string& goal,
+            absl::FunctionRef<absl::Status()> attempt) {
+  constexpr Duration kPatience = Seconds(60);
+  for (const Instant start = desk.cluster().now();; desk.Sleep(Milliseconds(100))) {
+    const bool is_last = desk.HealedFor(kPatience, start);
+    const absl::Status status = attempt();
+    if (status.ok()) return true;
+    if (!is_last) continue;
+    desk.cluster().judge().Fail(kProceduresEndName,
+                                "the operator cannot " + goal + " within " + ToString(kPatience) +
+                                    " without faults: " + std::string(status.message()));
+    return false;
+  }
+}
+
+absl::Status StatusOf(const ProcessEnd& end) {
+  return end.code == 0 ? absl::OkStatus() : absl::UnknownError(Describe(end));
+}
+
+bool InsistOnHealth(OperatorDesk& desk) {
+  return Insist(desk, "get a healthy cluster", [&] { return StatusOf(RunHealth(desk)); });
+}
+
+std::string DrawMemberAddress(OperatorDesk& desk) {
+  return ToString(desk.cluster().status().AddressOf(DrawMember(desk)));
+}
+
+std::vector<NodeId> AnsweringNodes(NodeCluster& cluster) {
+  std::vector<NodeId> nodes = cluster.nodes();
+  std::erase_if(nodes, [&](NodeId node) { return !cluster.serving(node) || cluster.paused(node); });
+  return nodes;
+}
+
+Duration DrawKillTime(OperatorDesk& desk) {
+  RandomStream random = desk.Draw("operator's kill");
+  const Duration most = Milliseconds(int64_t{5} << random.Below(8));
+  return random.Between({}, most);
+}
+
+OperatorDesk::Outcome RunAndKill(OperatorDesk& desk, OperatorDesk::Invocation invocation,
+                                 const OperatorDesk::Outcome& whole) {
+  invocation.kill_after = desk.Draw("operator's kill").Between({}, whole.took);
+  return desk.Run(invocation);
+}
+
+bool NothingHinders(NodeCluster& cluster, Instant since) {
+  return cluster.status().FaultFreeSince(since) && cluster.options().server.clients_max == 0;
+}
+
+bool PlaysOldVersion(NodeCluster& cluster, NodeId node) {
+  return std::ranges::count(cluster.computer(node).command().arguments, kPlayDataFormat) > 0;
+}
+
+Computer::Command DisableNode(NodeCluster& cluster, NodeId node) {
+  Computer::Command command = cluster.computer(node).command();
+  cluster.computer(node).set_command({});
+  return command;
+}
+
+void EnableNode(OperatorDesk& desk, NodeId node, Computer::Command command) {
+  desk.cluster().computer(node).set_command(std::move(command));
+  StartNode(desk, node);
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,66 @@
+// The oracles' names, and the ways of retrying and bookkeeping that the procedures share. The
+// functions that take the desk require one of its fibers.
+#ifndef PAXOSSTORE_SIM_STORE_NODES_OPERATOR_PROCEDURE_STEPS_H_
+#define PAXOSSTORE_SIM_STORE_NODES_OPERATOR_PROCEDURE_STEPS_H_
+
+#include <string>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "sim/store/nodes/operator/operator_desk.h"
+
+namespace paxosstore::sim {
+
+inline constexpr char kProceduresEndName[] = "procedures end";
+inline constexpr char kHealthIsTrueName[] = "health is true";
+inline constexpr char kCommandsDoWhatTheySayName[] = "commands do what they say";
+inline constexpr char kCommandsSucceedName[] = "commands succeed without faults";
+inline constexpr char kCopiesAreCompleteName[] = "backups and exports are complete";
+
+// Repeats `attempt` until it returns OK, and then returns true. If it still fails a minute after
+// both the end of the faults and this call, fails the run with `goal` and the last error, and
+// returns false.
+bool Insist(OperatorDesk& desk, const std::string& goal, absl::FunctionRef<absl::Status()> attempt);
+// Returns OK if the command has exited with 0, and otherwise an error that describes its end.
+absl::Status StatusOf(const ProcessEnd& end);
+// Repeats `paxosctl health` as Insist does.
+bool InsistOnHealth(OperatorDesk& desk);
+
+// Returns "address:port" of a random settled member.
+std::string DrawMemberAddress(OperatorDesk& desk);
+// Returns the nodes that serve and are not paused. Asking another one would only cost time.
+std::vector<NodeId> AnsweringNodes(NodeCluster& cluster);
+// Returns the time after which a command is killed: up to 640 ms, and often much less.
+Duration DrawKillTime(OperatorDesk& desk);
+// Runs `invocation` again, and kills it at a random moment of the time that the run `whole` took.
+OperatorDesk::Outcome RunAndKill(OperatorDesk& desk, OperatorDesk::Invocation invocation,
+                                 const OperatorDesk::Outcome& whole);
+// Returns true if no fault has been in effect since `since`, and nodes refuse no connections.
+bool NothingHinders(NodeCluster& cluster, Instant since);
+// Returns true if the node's command makes it act as an older version.
+bool PlaysOldVersion(NodeCluster& cluster, NodeId node);
+inline constexpr char kPlayDataFormat[] = "--play-data-format";
+
+// Marks a planned operation (ClusterStatus::BeginPlanned) for the lifetime of this object.
+class PlannedOperation {
+ public:
+  explicit PlannedOperation(NodeCluster& cluster) : status_(cluster.status()) {
+    status_.BeginPlanned();
+  }
+  ~PlannedOperation() { status_.EndPlanned(); }
+  PlannedOperation(const PlannedOperation&) = delete;
+  PlannedOperation& operator=(const PlannedOperation&) = delete;
+
+ private:
+  ClusterStatus& status_;
+};
+
+// Takes the command from the node's machine, and returns it. Once its process has ended, the node
+// stays down even if the end of a fault starts the machine.
+Computer::Command DisableNode(NodeCluster& cluster, NodeId node);
+// Gives the command back, and starts it.
+void EnableNode(OperatorDesk& desk, NodeId node, Computer::Command command);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_NODES_OPERATOR_PROCEDURE_STEPS_H_

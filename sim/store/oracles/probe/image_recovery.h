@@ -1,0 +1,42 @@
+// Runs only the recovery code on the image of a disk: with its own event queue, without network and
+// shard.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_RECOVERY_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_RECOVERY_H_
+
+#include <memory>
+
+#include "core/paxoslog/entry_store.h"
+#include "sim/lib/kernel/determinism_hash.h"
+#include "sim/lib/kernel/event_queue.h"
+#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/oracles/probe/image_disk.h"
+#include "storage/options.h"
+
+namespace paxosstore::sim {
+
+class ImageRecovery {
+ public:
+  // Opens a log store on `image`, and runs its recovery until the store is open and durable, or has
+  // failed. status() has the result.
+  ImageRecovery(DiskImage image, const storage::StoreOptions& options);
+  ImageRecovery(const ImageRecovery&) = delete;
+  ImageRecovery& operator=(const ImageRecovery&) = delete;
+
+  const absl::Status& status() const { return status_; }
+  // Returns the recovered store. REQUIRES: status() is OK.
+  EntryStore& store() { return *store_; }
+  // Returns the files as recovery has left them.
+  const DiskImage& image() const { return disk_.image(); }
+
+ private:
+  DeterminismHash hash_;
+  EventQueue queue_;
+  SimExecutor executor_;
+  ImageDisk disk_;
+  absl::Status status_;
+  std::unique_ptr<EntryStore> store_;
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_RECOVERY_H_

@@ -1,0 +1,157 @@
+// Oracle "repair keeps its pace": background repair covers everything, and is no faster or slower
+// than the settings and the clients allow (core/peers/repair_pace.h).
+//
+// 1. Each step of anti-entropy reaches another member of every group of the replica.
+// 2. While any member asks for a slowdown, no step is larger than a usual one.
+// 3. A replica that has had no requests for some seconds asks for no slowdown.
+// 4. While a replica fetches all objects at `inventory_rate`, anti-entropy does not speed up and
+//    overtake that fetch.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <variant>
+
+#include "sim/store/oracles/monitors.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// A slowdown never reduces a step of anti-entropy below this many objects.
+constexpr size_t kSmallStepObjects = 32;
+// A replica recomputes the slowdown from its clients' latencies at its first heartbeat after this
+// time.
+constexpr Duration kJudgeInterval = Seconds(1);
+
+class RepairPaceMonitor final : public Monitor {
+ public:
+  explicit RepairPaceMonitor(World* world) : world_(*world), settings_(world->options().shard) {}
+
+  void OnStart(NodeId node) override {
+    for (const ShardId shard : world_.shards()) replicas_.erase({node, shard});
+  }
+
+  void OnDeliver(const Hop& hop, const Message& message) override {
+    const auto* beat = std::get_if<Heartbeat>(&message.body);
+    if (beat == nullptr) return;
+    auto& peers = replicas_[{hop.to, hop.shard}].peers;
+    if (!IsCurrent(world_, hop, message)) {
+      peers.erase(hop.from);
+      return;
+    }
+    Peer& peer = peers[hop.from];
+    peer.heard_at = world_.now();
+    peer.slowdown = beat->repair.slowdown;
+    const bool helps = beat->hears && beat->votes;
+    if (!helps || !peer.helps_since.has_value())
+      peer.helps_since = helps ? std::optional(world_.now()) : std::nullopt;
+  }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
+      if (beat->repair.slowdown > 1) CheckHasClients(hop, message);
+    }
+    const auto* digest = std::get_if<VersionDigest>(&message.body);
+    if (digest == nullptr) return;
+    Replica& replica = replicas_[{hop.from, hop.shard}];
+    if (std::exchange(replica.round, digest->round) != digest->round) {
+      replica.told.clear();
+      if (message.configuration == world_.ConfigurationOf(hop.shard))
+        world_.AfterEvent([this, hop] { CheckGroups(hop.from, hop.shard); });
+      CheckNoHurry(hop, message, replica);
+    }
+    replica.told.insert(hop.to);
+    CheckSize(hop, message, digest->items.size(), replica);
+  }
+
+ private:
+  // What the last heartbeat of another member has said.
+  struct Peer {
+    Instant heard_at;
+    uint32_t slowdown = 1;
+    // Since this time, all heartbeats of the member have said that it votes and receives this
+    // replica's messages.
+    std::optional<Instant> helps_since;
+  };
+  struct Replica {
+    std::map<NodeId, Peer> peers;
+    // The round number of the replica's last step of anti-entropy.
+    uint64_t round = 0;
+    std::set<NodeId> told;
+    std::optional<Instant> last_step_at, step_before_at;
+    uint64_t requests = 0;
+    // The replica has finished no request since this time.
+    Instant requests_since;
+  };
+
+  bool IsFresh(const Peer& peer) const {
+    return peer.heard_at < world_.now() && world_.now() - peer.heard_at < settings_.heartbeat_every;
+  }
+
+  void CheckGroups(NodeId node, ShardId shard) {
+    const std::set<NodeId>& told = replicas_[{node, shard}].told;
+    for (const SlotGroup& group : world_.NewestOf(shard).AllGroups()) {
+      const auto is_member = [&](NodeId other) { return group.Has(other); };
+      if (!group.Has(node) || std::ranges::any_of(told, is_member)) continue;
+      world_.judge().Fail(kRepairPaceName, "n" + ToString(node) + " compares the objects of slot " +
+                                               std::to_string(group.slots.first) +
+                                               " with no other replica");
+    }
+  }
+
+  void CheckSize(const Hop& hop, const Message& message, size_t objects, const Replica& replica) {
+    if (objects <= std::max<size_t>(settings_.anti_entropy_objects, kSmallStepObjects) + 1) return;
+    for (const auto& [node, peer] : replica.peers) {
+      if (peer.slowdown < 2 || !IsFresh(peer)) continue;
+      FailSend(world_, kRepairPaceName, hop,
+               "takes a large step, although n" + ToString(node) + " asks for a slowdown", message);
+    }
+  }
+
+  void CheckHasClients(const Hop& hop, const Message& message) {
+    Replica& replica = replicas_[{hop.from, hop.shard}];
+    const ShardStats stats = world_.host(hop.from, hop.shard).replica().stats();
+    const uint64_t requests = stats.reads + stats.writes + stats.refused + stats.unknown;
+    if (std::exchange(replica.requests, requests) != requests ||
+        world_.health().Among({hop.from}, replica.requests_since) != NodeFault::kNone) {
+      replica.requests_since = world_.now();
+    }
+    // The slowdown ends only at the second recomputation, because the first one still sees the last
+    // requests.
+    const Duration bound = (kJudgeInterval + settings_.heartbeat_every) * 9 / 4;
+    if (world_.now() - replica.requests_since > bound)
+      FailSend(world_, kRepairPaceName, hop, "has no clients, but asks for a slowdown", message);
+  }
+
+  // Checks rule 4. The step that follows a rejoin may come just before a regular step, so only
+  // three steps in quick succession count as a violation.
+  void CheckNoHurry(const Hop& hop, const Message& message, Replica& replica) {
+    const std::optional<Instant> third_last =
+        std::exchange(replica.step_before_at, std::exchange(replica.last_step_at, world_.now()));
+    if (!third_last.has_value() || world_.now() - *third_last >= settings_.anti_entropy_every / 2)
+      return;
+    const Configuration& members = world_.NewestOf(hop.shard);
+    if (members.changed() || world_.no_gap().rare_choices_until() > *third_last ||
+        world_.host(hop.from, hop.shard).generations().knows_all) {
+      return;
+    }
+    for (const NodeId node : members.Nodes()) {
+      if (node == hop.from) continue;
+      const Peer& peer = replica.peers[node];
+      if (!IsFresh(peer) || peer.helps_since.value_or(world_.now()) > *third_last) return;
+    }
+    FailSend(world_, kRepairPaceName, hop, "runs anti-entropy ahead of its own inventory", message);
+  }
+
+  World& world_;
+  const ShardOptions& settings_;
+  std::map<std::pair<NodeId, ShardId>, Replica> replicas_;
+};
+
+}  // namespace
+
+std::unique_ptr<Monitor> MakeRepairPaceMonitor(World* world) {
+  return std::make_unique<RepairPaceMonitor>(world);
+}
+
+}  // namespace paxosstore::sim

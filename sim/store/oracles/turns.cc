@@ -1,0 +1,219 @@
+// Oracle "writers take turns": how a replica must treat a write that waits while other replicas
+// write the same object (core/replica/requests/fairness.h). It checks writes of strings that have a
+// client's request id, while the members are the initial members and nothing fails.
+//
+// 1. A write does not expire while it waits, unless its replica has skipped an entry.
+// 2. A replica whose write is passed over for `resend_after` claims the next entry.
+// 3. The replica with the oldest claim does not wait for younger ones.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+
+#include "sim/store/oracles/monitors.h"
+#include "sim/store/oracles/waits.h"
+#include "sim/store/shards/fault_free.h"
+
+namespace paxosstore::sim {
+namespace {
+
+// Rule 3 is checked only in runs with up to this many objects. With more, a promise may wait for
+// the disk behind their records for longer than a claim lasts.
+constexpr size_t kBusyObjectsMax = 12;
+
+class TurnsMonitor final : public Monitor {
+ public:
+  explicit TurnsMonitor(World* world) : world_(*world), settings_(world->options().shard) {}
+
+  void OnStart(NodeId node) override {
+    for (auto& [name, object] : objects_) object.replicas.erase(node);
+  }
+
+  void OnRequest(NodeId node, uint64_t ticket, const Request& request) override {
+    if (!request.id.IsNamedByClient() || !MayWrite(request) || MayWait(request)) return;
+    Object& object = objects_[request.object];
+    // Rule 1 does not apply to a retry, because its first attempt may have taken effect and been
+    // forgotten.
+    const bool is_repeated =
+        std::exchange(sequences_[request.id.client], request.id.sequence) >= request.id.sequence;
+    for (auto& [other, replica] : object.replicas) {
+      for (auto& [its_ticket, write] : replica.writes)
+        write.must_not_expire &= write.client != request.id.client;
+    }
+    ReplicaHost& host = world_.HostOf(node, request.object);
+    if (host.shard() == nullptr || !host.shard()->configuration().Holds(node, request.object))
+      return;
+    Replica& replica = object.replicas[node];
+    // An object whose tombstone was removed has the version of its slot, which may be higher.
+    const DiskModel::QuietReads quiet(&host.disk());
+    const bool is_current = replica.version != EntryId() && request.id.since >= replica.version &&
+                            host.replica().Inspect(request.object).chosen == replica.version;
+    replica.writes[ticket] = {request.id.client, world_.now(), is_current && !is_repeated};
+  }
+
+  void OnResult(NodeId node, uint64_t ticket, std::string_view name,
+                const Result& result) override {
+    const auto object = objects_.find(name);
+    if (object == objects_.end()) return;
+    Replica& replica = object->second.replicas[node];
+    const auto write = replica.writes.extract(ticket);
+    replica.passed_over_at.reset();
+    replica.claim.reset();
+    if (write.empty() || !write.mapped().must_not_expire || result.outcome != Outcome::kExpired)
+      return;
+    if (IsJudged(name, write.mapped().at))
+      Fail(node, name, "has seen every entry, but lets a write expire: " + result.reason);
+  }
+
+  void OnChosen(NodeId node, std::string_view name, EntryId entry, const Value& value) override {
+    const auto found = objects_.find(name);
+    if (found == objects_.end()) return;
+    Object& object = found->second;
+    object.chosen = std::max(object.chosen, entry);
+    object.has_elements |= value.elements != Value::Elements::kNone;
+    Replica& replica = object.replicas[node];
+    if (std::exchange(replica.version, entry).Next() != entry) {
+      for (auto& [ticket, write] : replica.writes) write.must_not_expire = false;
+    }
+    const auto served = replica.others.find(value.id.proposer);
+    if (served != replica.others.end() && served->second.since < entry)
+      replica.others.erase(served);
+    if (value.id.proposer == node) replica.has_claimed = false;
+    if (value.id.proposer == node || replica.writes.empty()) {
+      replica.passed_over_at.reset();
+      replica.claim.reset();
+      return;
+    }
+    if (!replica.passed_over_at.has_value()) replica.passed_over_at = world_.now();
+    const Instant since = *replica.passed_over_at;
+    if (replica.has_claimed || world_.now() - since < settings_.resend_after * 5 / 4) return;
+    world_.AfterEvent([this, node, since, found, &replica] {
+      // The write may have been chosen in an entry that the replica has skipped. Its result then
+      // comes in this same event, and clears `passed_over_at`.
+      if (replica.has_claimed || !replica.passed_over_at.has_value()) return;
+      if (MayClaim(found->second) && IsJudged(found->first, since))
+        Fail(node, found->first,
+             "has been passed over since " + ToString(since) + ", but claims no entry");
+    });
+  }
+
+  void OnDeliver(const Hop& hop, const Message& message) override {
+    const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    if (paxos == nullptr || !paxos->claim.has_value()) return;
+    const Duration lasts =
+        Microseconds(paxos->claim->pause_us) + LongestRoundTrip(world_.options()) * 2;
+    objects_[paxos->object].replicas[hop.to].others[hop.from] = {paxos->claim->since,
+                                                                 world_.now() + lasts * 5 / 4};
+  }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    // A replica that is about to give its slots away forwards its writes, which then wait
+    // elsewhere.
+    if (const auto* query = std::get_if<ForwardQuery>(&message.body);
+        query != nullptr && objects_.contains(query->request.object)) {
+      std::erase_if(
+          objects_[query->request.object].replicas[hop.from].writes,
+          [query](const auto& write) { return write.second.client == query->request.id.client; });
+    }
+    const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    const auto found = paxos == nullptr ? objects_.end() : objects_.find(paxos->object);
+    if (found == objects_.end()) return;
+    Object& object = found->second;
+    if (paxos->claim.has_value()) {
+      Replica& replica = object.replicas[hop.from];
+      replica.has_claimed = true;
+      if (!replica.claim.has_value()) replica.claim = {paxos->claim->since, world_.now()};
+      return;
+    }
+    // While an entry is open, proposers may rightly back off for long.
+    if (object.proposed <= object.chosen) CheckOldestClaim(found->first, object);
+    object.active_at = world_.now();
+    if (!paxos->accept_request.value_or(paxos->state).promised.IsNone())
+      object.proposed = std::max(object.proposed, paxos->entry);
+  }
+
+ private:
+  struct Write {
+    ClientId client;
+    Instant at;
+    bool must_not_expire = false;
+  };
+  struct Claim {
+    EntryId since;
+    // For the replica's own claim, this is when it was sent. For the claim of another replica, it
+    // is when the claim ends at the latest.
+    Instant time;
+  };
+  struct Replica {
+    std::map<uint64_t, Write> writes;  // the open writes, by ticket
+    EntryId version;
+    std::optional<Instant> passed_over_at;
+    // A replica that loses to other writers sends a claim, which asks them to pause so that it can
+    // write. This is true if it has sent one since its own proposal was last chosen.
+    bool has_claimed = false;
+    std::optional<Claim> claim;
+    std::map<NodeId, Claim> others;
+  };
+  struct Object {
+    std::map<NodeId, Replica> replicas;
+    // The highest entries that any replica has learnt, and that any replica has proposed.
+    EntryId chosen, proposed;
+    Instant active_at;  // the time of the last Paxos message
+    bool has_elements = false;
+  };
+
+  // A replica sends no claims while it copies elements or has a long backlog, so rules 2 and 3
+  // leave those cases out.
+  bool MayClaim(const Object& object) const {
+    return !object.has_elements && !HasSmallBacklog(settings_);
+  }
+
+  bool IsJudged(std::string_view object, Instant since) {
+    return ConfigurationOfObject(world_, object) == ConfigurationId() &&
+           IsUndisturbedSince(world_, since);
+  }
+
+  // Checks rule 3. Before it proposes, the claimant may have to learn the last entry, finish a read
+  // and store its promise. The promise may wait for 48 syncs, as in
+  // sim/store/oracles/gap_bounds.cc.
+  void CheckOldestClaim(const std::string& name, const Object& object) {
+    const LatencyModel& sync = world_.options().disk.sync_latency;
+    const Duration bound =
+        LongestRoundTrip(world_.options()) * 3 + (sync.base + sync.jitter) * 48 + Milliseconds(5);
+    if (world_.now() - object.active_at <= bound || !MayClaim(object)) return;
+    if (world_.options().objects.size() > kBusyObjectsMax) return;
+    for (const auto& [node, replica] : object.replicas) {
+      if (!replica.claim.has_value() || replica.writes.empty()) continue;
+      // A claim that is older than every open write may belong to a forwarded write, whose end this
+      // monitor does not see.
+      if (replica.claim->time < replica.writes.begin()->second.at) continue;
+      const Instant from = std::max(object.active_at, replica.claim->time);
+      const auto goes_first = [&, own = std::pair(replica.claim->since, node)](const auto& other) {
+        return other.second.time >= from && std::pair(other.second.since, other.first) < own;
+      };
+      if (world_.now() - from <= bound || std::ranges::any_of(replica.others, goes_first)) continue;
+      if (IsJudged(name, from))
+        Fail(node, name,
+             "has the oldest claim, but has proposed nothing for " + ToString(world_.now() - from));
+    }
+  }
+
+  void Fail(NodeId node, std::string_view object, const std::string& what) {
+    world_.judge().Fail(kTurnsName, std::string(object) + ": n" + ToString(node) + " " + what);
+  }
+
+  World& world_;
+  const ShardOptions& settings_;
+  std::map<std::string, Object, std::less<>> objects_;
+  // The sequence number of each client's last write.
+  std::map<ClientId, uint64_t> sequences_;
+};
+
+}  // namespace
+
+std::unique_ptr<Monitor> MakeTurnsMonitor(World* world) {
+  return std::make_unique<TurnsMonitor>(world);
+}
+
+}  // namespace paxosstore::sim

@@ -1,0 +1,13 @@
+// The text of sim/store/run/bugs/table.json, as it was when this program was built.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_BUGS_TABLE_JSON_H_
+#define PAXOSSTORE_SIM_STORE_RUN_BUGS_TABLE_JSON_H_
+
+#include <string_view>
+
+namespace paxosstore::paxsim {
+
+extern const std::string_view kBugTableJson;
+
+}  // namespace paxosstore::paxsim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_TABLE_JSON_H_

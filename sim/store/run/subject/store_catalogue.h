@@ -1,0 +1,17 @@
+// What the runs of the store count, for the report of a campaign.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CATALOGUE_H_
+#define PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CATALOGUE_H_
+
+#include "sim/lib/campaign/catalogue.h"
+
+namespace paxosstore::sim {
+
+// The names, in RunResult::counters, of RunReport::entries_chosen and RunReport::probed_images.
+inline constexpr char kEntriesCounter[] = "entries", kProbedImagesCounter[] = "probed_images";
+
+// Returns the store's catalogue without its canaries, which sim/store/run/bugs/canary_bugs.h adds.
+Catalogue StoreCatalogue();
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CATALOGUE_H_
