@@ -43,16 +43,21 @@ const char* ObjectGate::FindRefusal(const Request& request) const {
                                                                      : kDeclarationsNotAgreed;
 }
 
-std::optional<Result> ObjectGate::Expiration(const Request& request) const {
-  if (!record_.has_value() || !request.id.IsNamedByClient() || !MayWrite(request))
-    return std::nullopt;
-  const std::string& object = request.object;
-  Result expired{Outcome::kExpired, {}, EntryId(), {}};
+uint64_t ObjectGate::LowestToken(const std::string& object) const {
+  if (!record_.has_value()) return 0;
+  uint64_t lowest = 0;
   for (const auto& [changed, floor] : record_->token_floors) {
     const std::string_view prefix = std::string_view(changed).substr(kPrefixMarker.size());
     if (IsDeclaredObject(object) ? object == changed : object.starts_with(prefix))
-      expired.token = std::max(expired.token, floor + 1);
+      lowest = std::max(lowest, floor + 1);
   }
+  return lowest;
+}
+
+std::optional<Result> ObjectGate::Expiration(const Request& request) const {
+  if (!request.id.IsNamedByClient() || !MayWrite(request)) return std::nullopt;
+  Result expired{Outcome::kExpired, {}, EntryId(), {}};
+  expired.token = LowestToken(request.object);
   if (request.id.token >= expired.token) return std::nullopt;
   expired.reason = "the request may be older than the last change of single_objects";
   return expired;

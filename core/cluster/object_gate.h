@@ -33,6 +33,10 @@ class ObjectGate {
   const char* Refusal(const Request& request) const {
     return node_->NeedsRecord() || request.object[0] == '{' ? FindRefusal(request) : nullptr;
   }
+  // Returns the lowest token that a named write to `object` may have, which is 0 unless a change of
+  // the declarations has affected the object. It is in the future if clocks were ahead at that
+  // time.
+  uint64_t LowestToken(const std::string& object) const;
   // Returns the result for a named write that may have taken effect while its keys belonged to
   // another object, or else nullopt.
   std::optional<Result> Expiration(const Request& request) const;

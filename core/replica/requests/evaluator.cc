@@ -8,6 +8,7 @@
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/cluster/object_gate.h"
 #include "core/model/change_counts.h"
 #include "core/model/key_versions.h"
 #include "core/model/keyspace.h"
@@ -71,6 +72,12 @@ bool IsAsSeen(Object& object, const SeenKey& seen) {
   model::ObjectState& state = object.decoded.state;
   if (!state.versions.has_value() && !GoesByVersion(object, seen)) return true;
   return !MayBeWrittenAfter(state, object.decoded.elements, seen.key, seen.version.value());
+}
+
+// The gate refuses all lower tokens, so its lowest one must be accepted even if it is in the
+// future.
+bool IsDemandedByGate(const ObjectGate* gate, const Request& request) {
+  return gate != nullptr && request.id.token == gate->LowestToken(request.object);
 }
 
 }  // namespace
@@ -199,7 +206,8 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
   } else if (object.decoded.window.MayHaveForgotten(id.since, id.token)) {
     SOMETIMES(kRequestForgotten);
     why = kRequestForgotten;
-  } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.decoded.window)) {
+  } else if (id.token != 0 && IsFromFuture(id.token, queue_->Token(), object.decoded.window) &&
+             !IsDemandedByGate(core_->seam.gate, op->request)) {
     why = kTokenAhead;
   } else {
     DECISION(object.name,

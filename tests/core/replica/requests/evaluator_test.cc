@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "net/transport/declaration_use.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
 namespace paxosstore {
@@ -110,6 +111,22 @@ TEST(Evaluator, ATokenFromTheFutureHarmsNobodyElse) {
     EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(client, INT64_MAX)), "expired");
   EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(4, replica.requests.queue.Token())),
             "(integer) 1");
+}
+
+TEST(Evaluator, AcceptsTheTokenThatAChangeOfDeclarationsDemandsAfterTheClocksWereAhead) {
+  DeclarationUse use;
+  ObjectGate gate(&use);
+  ServingReplica replica;
+  replica.core.seam.gate = &gate;
+  const uint64_t now = replica.requests.queue.Token();
+  const uint64_t floor = now + 3'600'000'000;
+  DeclarationRecord record;
+  record.token_floors["{prefix}n"] = floor;
+  gate.Follow(record, 0);
+  for (const uint64_t token : {now, floor, floor + 2})
+    EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(1, token)), "expired");
+  EXPECT_EQ(replica.AskAndExchange("INCR n", WithToken(1, floor + 1)), "(integer) 1");
+  EXPECT_EQ(replica.AskAndExchange("INCR other", WithToken(2, floor + 1)), "expired");
 }
 
 TEST(Evaluator, OffersAValidTokenAfterTheClocksWereAhead) {
