@@ -5,8 +5,13 @@
 // is true while the bug of that name is switched on for the run. The catalogue is
 // core/base/planted_bugs.def. The correct code comes first:
 //
-//   if (!PLANTED_BUG(kPromiseNotSynced)) WaitForDisk();        leaves out a step
-//   return MUTATE(kOwnVoteCountedEarly, durable_, actual_);    the right value, and the wrong one
+//   RULE(promised <= ballot, kAcceptIgnoresPromise)     a condition, which the bug takes for true
+//   TRIGGER(report.pending, kReadIgnoresPending)        a condition, which the bug takes for false
+//   STEP(views_ = {}, kViewsKeptOverChange);            an action, which the bug leaves out
+//   MUTATE(kOwnVoteCountedEarly, durable_, actual_)     the right value, and the wrong one
+//   if (PLANTED_BUG(kOwnerByBallot)) OwnByBallot();     an additional, wrong action
+//
+// Longer wrong code belongs in a function of its own. An assertion never depends on a planted bug.
 #ifndef PAXOSSTORE_CORE_BASE_PLANTED_BUG_H_
 #define PAXOSSTORE_CORE_BASE_PLANTED_BUG_H_
 
@@ -58,6 +63,9 @@ bool IsOn() {
 
 }  // namespace paxosstore
 
+#define RULE(condition, name) ((condition) || PLANTED_BUG(name))
+#define TRIGGER(condition, name) ((condition) && !PLANTED_BUG(name))
+#define STEP(action, name) (PLANTED_BUG(name) ? static_cast<void>(0) : static_cast<void>(action))
 #define MUTATE(name, right, wrong) (PLANTED_BUG(name) ? (wrong) : (right))
 
 #endif  // PAXOSSTORE_CORE_BASE_PLANTED_BUG_H_

@@ -18,7 +18,8 @@ ValuePtr ValueToAdopt(const AcceptorState& own, std::span<const AcceptorState> o
   }
   // Three replicas may have chosen a value at a unanimous ballot before a fourth one joined, which
   // holds another value at a higher ballot.
-  if (!best->accepted.IsOrdinary() && !PLANTED_BUG(kOwnerOutranksTwo)) {
+  const bool was_prepared = RULE(best->accepted.IsOrdinary(), kOwnerOutranksTwo);
+  if (!was_prepared) {
     const auto held_by_two = std::ranges::find_if(others, [&](const AcceptorState& other) {
       return other.accepted.IsUnanimous() && count_votes(other.accepted) >= 2;
     });

@@ -103,7 +103,7 @@ class Instance {
   // Fills in a value that was left out; nullopt if this replica does not hold it.
   std::optional<AcceptorState> Resolve(const SentState& state) const;
   void Adopt(const AcceptorState& state);
-  // CHECKs that nothing else may be proposed: by another way than it was found.
+  // CHECKs that `value` is the one that has to be adopted, without using Adopted().
   void CheckCarriesNewest(Ballot ballot, const ValuePtr& value) const;
 
   const Group* group_;

@@ -193,7 +193,9 @@ class ObjectLog {
   SentState Sent(const AcceptorState& state, ReplicaIndex to) const;
   bool OwesAnswer(ReplicaIndex to, const SentState& their_view) const;
 
-  // Planted bugs, in object_log_planted_bugs.cc.
+  // Only planted bugs call these functions.
+  void TakeWrittenForDurable(const AcceptorState& before);
+  const AcceptorState& NewestTakenForDurable(const AcceptorState& synced) const;
   void TakePendingForChosen();
   void RememberFastRight();
   bool PromiseAtChosen(NodeId from, const PaxosMessage& message, Effects& fx);

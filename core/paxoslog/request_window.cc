@@ -69,7 +69,7 @@ void RequestWindow::RememberClient(ClientSlot slot, size_t slots_max) {
   clients_.push_back(std::move(slot));
   while (clients_.size() > slots_max) {
     SOMETIMES(kWindowEvicted);
-    if (!PLANTED_BUG(kFloorNotRaised)) Forget(clients_.front());
+    STEP(Forget(clients_.front()), kFloorNotRaised);
     DECISION(
         CurrentObject(),
         "forgets request {} of client {} (entry {}, token {}); the floor is entry {}, token {}",
@@ -95,7 +95,7 @@ void RequestWindow::EvictLargeAnswers(EntryId entry) {
 
 void RequestWindow::Forget(const ClientSlot& slot) {
   floor_ = std::max(floor_, slot.entry);
-  if (!PLANTED_BUG(kTokenFloorNotRaised)) token_floor_ = std::max(token_floor_, slot.token);
+  STEP(token_floor_ = std::max(token_floor_, slot.token), kTokenFloorNotRaised);
 }
 
 void RequestWindow::RememberProposal(ProposalId id) {

@@ -27,7 +27,7 @@ Ballot BallotOfRow(const StoredRow& row, const ProposalId& previous, const Group
 
 void NoteVote(RowMemory& memory) {
   memory.learned = false;
-  if (!PLANTED_BUG(kRowRightNotUsedUp)) memory.owned = false;
+  STEP(memory.owned = false, kRowRightNotUsedUp);
   memory.unsynced = memory.bundled = true;
 }
 
@@ -43,14 +43,14 @@ RowHistory HistoryOf(const StoredRow& row, NodeId self) {
   return {.chosen_at = memory.learned ? row.accepted : Ballot(),
           .needs_mark = memory.learned,
           .owned = memory.owned,
-          .unsynced = memory.unsynced && !PLANTED_BUG(kRowTakenForDurable),
+          .unsynced = TRIGGER(memory.unsynced, kRowTakenForDurable),
           .proposed = memory.bundled && row.accepted.replica == self};
 }
 
 // Each pass judges all items that have the same voters as the first one. Usually these are all.
 uint64_t ItemsWithQuorum(const AnswerBits& answers, uint64_t open, Ballot ballot,
                          const Group& group) {
-  const bool needs_all = (ballot.IsUnanimous() && !PLANTED_BUG(kUnanimousBundleByMajority)) ||
+  const bool needs_all = TRIGGER(ballot.IsUnanimous(), kUnanimousBundleByMajority) ||
                          (!ballot.IsNone() && PLANTED_BUG(kBundleAwaitsAll));
   uint64_t decided = 0;
   while (open != 0) {

@@ -7,7 +7,7 @@ from lint_rules.tree import Finding, line_of
 
 # Maps each catalogue to two patterns: one for its entries, and one for their uses in the code.
 _CATALOGUES = {
-    "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\(\s*(\w+)\b|\bBugNamed\("(\w+)"\)'),
+    "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\(\s*(\w+)\b|\b(?:RULE|TRIGGER|STEP)\([^;]*?,\s*(k\w+)\)|\bBugNamed\("(\w+)"\)'),
     "core/base/buggify.def": (r"\bPAXOSSTORE_BUGGIFY\((\w+)", r"\bBUGGIFY\((\w+)\)"),
     "core/base/sometimes.def": (r"\bPAXOSSTORE_SOMETIMES\((\w+)", r"\bSOMETIMES\((\w+)\)|\bSOMETIMES_IF\([^;]*?,\s*(\w+)\);"),
 }
@@ -30,7 +30,7 @@ class Catalogues:
                 if path in _HEADERS:
                     continue
                 for found in re.finditer(use, tree.text(path)):
-                    name = found.group(1) or found.group(2)
+                    name = found.group(found.lastindex)
                     if not path.startswith("tests/"):
                         used.add(name)
                     if name.startswith("k") and name not in listed:

@@ -56,7 +56,7 @@ void ObjectProtocol::StartRead(uint64_t round, bool settles, ReplicaSet silent,
   ResumeRead(round, /*all_asked=*/false);
   read_->settles = settles;
   resends_ = 0;
-  if (!PLANTED_BUG(kReadWithoutMajority)) AskOthers(/*all=*/BUGGIFY(kAskAll), silent, step);
+  STEP(AskOthers(/*all=*/BUGGIFY(kAskAll), silent, step), kReadWithoutMajority);
   if (!log_.attempting()) Set(Alarm::kResend, {Wait::Kind::kHedge, {}}, step);
 }
 
@@ -84,7 +84,7 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const EntryId version = log_.chosen();
   if (PLANTED_BUG(kReadAwaitsLaterWrites)) read_->reports[group_->self] = OwnReport(log_);
   const auto blocks = [&](const ReadRound::Report& report) {
-    return report.chosen == version && report.pending && !PLANTED_BUG(kReadIgnoresPending);
+    return TRIGGER(report.chosen == version && report.pending, kReadIgnoresPending);
   };
   const ReplicaSet here = group_->Where([&](ReplicaIndex i) { return read_->reports[i].here; });
   const ReplicaSet pending =
@@ -92,13 +92,13 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   const bool all_current = group_->IsQuorum(here & ~pending) && !pending[group_->self];
   const bool trial_was_clear = !all_current && read_->clear_at == version;
   if (trial_was_clear) SOMETIMES(kReadEndedByTrial);
-  if (all_current || trial_was_clear || PLANTED_BUG(kReadWithoutMajority)) {
+  if (RULE(all_current || trial_was_clear, kReadWithoutMajority)) {
     DECISION(CurrentObject(),
              "may read entry {}: nodes {} of {} have reported, {} with a pending value (clear by a "
              "trial: {})",
              version, group_->NodesIn(here), group_->Nodes(), group_->NodesIn(pending),
              trial_was_clear);
-    if (read_->takes_over && !PLANTED_BUG(kTakeoverLeavesPromises)) RepeatPromises(step);
+    if (TRIGGER(read_->takes_over, kTakeoverLeavesPromises)) RepeatPromises(step);
     read_.reset();
     if (!log_.attempting()) StopAlarm(step);
     return true;
@@ -116,7 +116,7 @@ bool ObjectProtocol::MayRead(ProtocolStep& step) {
   }
   // The alarm may have been stopped because an entry was chosen or a trial ended. Set it again, so
   // that lost queries are resent.
-  if (alarm_ == Alarm::kNone && !PLANTED_BUG(kChosenDisarmsReadTimer)) {
+  if (TRIGGER(alarm_ == Alarm::kNone, kChosenDisarmsReadTimer)) {
     Set(Alarm::kResend, ForAnswer(), step);
   }
   DECISION_IF(read_->all_asked || alarm_ != Alarm::kResend, CurrentObject(),
@@ -153,7 +153,7 @@ ReadReply ObjectProtocol::Answer(const ReadQuery& query) const {
   reply.newer = log_.MakeNotice(/*with_value=*/true).chosen;
   const bool has_it = reply.chosen == query.chosen.Next() && !query.holds.IsNone() &&
                       query.holds == reply.newer->ballot;
-  if (has_it && !PLANTED_BUG(kLargeSentToHolder)) reply.newer->value = nullptr;
+  if (TRIGGER(has_it, kLargeSentToHolder)) reply.newer->value = nullptr;
   return reply;
 }
 
@@ -198,12 +198,12 @@ void ObjectProtocol::Receive(NodeId from, const ReadReply& reply, ProtocolStep& 
   if (reply.newer.has_value() && reply.newer->entry > log_.chosen()) {
     // The reply may refer to a value that this replica held, but that a later ballot has replaced.
     // The reply must not count then, because the read would return the older version.
-    if (!log_.ReceiveChosen(*reply.newer, fx) && !PLANTED_BUG(kAnswerCountsUnlearned)) return;
+    const bool learned = RULE(log_.ReceiveChosen(*reply.newer, fx), kAnswerCountsUnlearned);
+    if (!learned) return;
     SOMETIMES(kReadCaughtUp);
     step.caught_up = true;
   }
-  const bool asked =
-      reading() && (read_->number == reply.round || PLANTED_BUG(kAnswerToOtherQuestion));
+  const bool asked = reading() && RULE(read_->number == reply.round, kAnswerToOtherQuestion);
   if (!asked) SOMETIMES(kReadAnswerStale);
   if (asked && !reply.recovering) {
     DECISION(CurrentObject(),
@@ -281,7 +281,7 @@ void ObjectProtocol::Add(Effects&& fx, bool again, ProtocolStep& step) {
   if (fx.fell_back) Set(Alarm::kResend, ForAnswer(), step);
   DECISION_IF(fx.lacks_third, CurrentObject(), "has two votes for ballot {}, and lacks the third",
               log_.attempt_ballot());
-  if (fx.lacks_third && !PLANTED_BUG(kThirdVoteAwaited))
+  if (TRIGGER(fx.lacks_third, kThirdVoteAwaited))
     Set(Alarm::kThirdVote, {Wait::Kind::kThirdVote, {}}, step);
   if (fx.preempted) {
     Set(Alarm::kRetry, Backoff(), step);
@@ -295,11 +295,10 @@ void ObjectProtocol::OnChosen(ProtocolStep& step) {
   if (reading() && read_->settles) read_.reset();
   // The alarm for the open queries of a recovery or a read keeps running. Otherwise frequent writes
   // by other replicas would postpone the resend for ever.
-  if (alarm_ == Alarm::kRecovery && asks_witnesses() && !PLANTED_BUG(kChosenPutsOffRecovery))
-    return;
-  const bool asks_again = reading() && alarm_ == Alarm::kResend;
-  const bool stops = PLANTED_BUG(kChosenPutsOffRead) || PLANTED_BUG(kChosenDisarmsReadTimer);
-  if (!asks_again || stops) StopAlarm(step);
+  if (TRIGGER(alarm_ == Alarm::kRecovery && asks_witnesses(), kChosenPutsOffRecovery)) return;
+  const bool asks_again = TRIGGER(reading() && alarm_ == Alarm::kResend, kChosenPutsOffRead);
+  const bool keeps_alarm = TRIGGER(asks_again, kChosenDisarmsReadTimer);
+  if (!keeps_alarm) StopAlarm(step);
   DECISION_IF(reading() || asks_witnesses(), CurrentObject(),
               "still has queries open after entry {}, and its timer is to {}", log_.chosen(),
               alarm_);
@@ -391,7 +390,7 @@ bool ObjectProtocol::OnAlarm(ProtocolStep& step) {
       } else {
         return false;
       }
-      if (!PLANTED_BUG(kResendOnlyOnce)) Set(Alarm::kResend, ForAnswer(), step);
+      STEP(Set(Alarm::kResend, ForAnswer(), step), kResendOnlyOnce);
       break;
     case Alarm::kRetry:
     case Alarm::kThirdVote:
@@ -441,7 +440,7 @@ Wait ObjectProtocol::ForAnswer() const {
 // distance. It also covers the time to write a large value. The wait ends when the entry is chosen.
 Wait ObjectProtocol::Backoff() const {
   if (conflicts_ > 2) SOMETIMES(kBackoffGrew);
-  const bool is_far = conflicts_ > 0 && resends_ > 0 && !PLANTED_BUG(kBackoffIgnoresDistance);
+  const bool is_far = TRIGGER(conflicts_ > 0 && resends_ > 0, kBackoffIgnoresDistance);
   const Duration round_trips = is_far ? ResendDelay(*pace_, resends_) : Duration();
   const Duration writing =
       MUTATE(kBackoffIgnoresSize, TimeToWrite(log_.PendingBytes()), Duration());

@@ -18,14 +18,13 @@ std::optional<Ballot> VoteRecovery::PromiseToTrust(const Group& group, EntryId v
     witnesses[i] = !report.recovering;
     // A replica with an older version has no state for this replica's pending entry.
     if (report.chosen < version) continue;
-    if (!report.pending.accepted.IsNone() && !PLANTED_BUG(kRecoveryIgnoresAccepted)) {
+    if (TRIGGER(!report.pending.accepted.IsNone(), kRecoveryIgnoresAccepted)) {
       SOMETIMES(kRecoveryWaitedForPending);
       DECISION(CurrentObject(), "may not vote yet: node {} has a pending vote at {}",
                group.nodes[i], report.pending.accepted);
       return std::nullopt;
     }
-    if (PLANTED_BUG(kRecoveryIgnoresPromises)) continue;
-    promise = std::max(promise, report.pending.promised);
+    STEP(promise = std::max(promise, report.pending.promised), kRecoveryIgnoresPromises);
   }
   if (!group.IsQuorum(witnesses)) {
     DECISION(CurrentObject(), "may not vote yet: the witnesses {} are no quorum",
@@ -45,7 +44,7 @@ std::optional<Ballot> VoteRecovery::PromiseIfForced(const Group& group, EntryId 
     if (i == group.self) continue;
     const Report& report = reports[i];
     if (!report.here || report.chosen > version) return std::nullopt;
-    if (report.recovering && i < group.self && !PLANTED_BUG(kAllMakeDo)) return std::nullopt;
+    if (TRIGGER(report.recovering && i < group.self, kAllMakeDo)) return std::nullopt;
     witnesses[i] = !report.recovering;
     if (report.chosen < version) continue;
     promise = std::max({promise, report.pending.promised, report.pending.accepted});

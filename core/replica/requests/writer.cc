@@ -63,6 +63,11 @@ bool MayHaveWonBeforeRemoval(const Object& object, const Batch& batch) {
 // WATCH that has to remove an expired key.
 bool IsWatch(const OpPtr& op) { return std::ranges::any_of(op->request.commands, model::IsLookAt); }
 
+// This is the wrong code of a planted bug. It answers a request before its entry is chosen.
+void AnswerEarly(RequestQueue& queue, Batch& batch, size_t i) {
+  queue.Answer(*batch.ops[i], Result{Outcome::kOk, batch.replies[i], batch.entry, {}});
+}
+
 }  // namespace
 
 Value::Expiry ExpiryOf(const model::StoredKeys& keys) {
@@ -82,8 +87,7 @@ void Writer::StartNext(Object& object) {
   auto last = std::find_if(begin + 1, begin + static_cast<ptrdiff_t>(count), GoesAlone);
   // WATCH returns the number of its entry, so it has to see the state at the end of that entry.
   const auto watch = std::find_if(begin, last, IsWatch);
-  if (watch != last && !PLANTED_BUG(kWrittenBehindWatch))
-    last = std::find_if(watch + 1, last, Writes);
+  if (TRIGGER(watch != last, kWrittenBehindWatch)) last = std::find_if(watch + 1, last, Writes);
   const bool writes = std::any_of(begin, last, Writes);
   if (writes && fairness_->Yields(object)) {
     SOMETIMES(kYielded);
@@ -163,14 +167,14 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
   // If a watched key is outdated, no attempt of the request can take effect, so nothing has to be
   // remembered. An entry for it would abort the transactions of other clients, whose entries would
   // in turn abort this client's next one.
-  if (Evaluator::IsOutdated(object, op->request) && !PLANTED_BUG(kFailedExecIsAnEntry)) {
+  if (TRIGGER(Evaluator::IsOutdated(object, op->request), kFailedExecIsAnEntry)) {
     op->writes = false;
   }
   const bool tracked = IsTracked(*op);
   const RequestWindow::ClientSlot* slot =
       tracked ? object.decoded.window.FindClient(id.client) : nullptr;
   bool changed = false;
-  if (slot != nullptr && slot->sequence == id.sequence && !PLANTED_BUG(kRepeatInBatchActsTwice)) {
+  if (TRIGGER(slot != nullptr && slot->sequence == id.sequence, kRepeatInBatchActsTwice)) {
     CHECK(slot->entry == batch.entry);  // retries of older entries were answered already
     SOMETIMES(kRepeatMerged);
     DECISION(object.name, "merges {} with its earlier attempt in entry {}", op->request,
@@ -182,7 +186,7 @@ bool Writer::AddToBatch(Object& object, Batch& batch, OpPtr op) {
     changed = evaluator_->Run(object, *op, replies, &batch.made);
     // A tracked request goes through the log even if it changes nothing. A retry may arrive later,
     // when it would change something, and must find this answer.
-    if (tracked && !PLANTED_BUG(kUnchangedNotRemembered)) changed = true;
+    if (TRIGGER(tracked, kUnchangedNotRemembered)) changed = true;
     if (tracked && changed) {
       object.decoded.window.RememberClient(
           {id.client, id.sequence, batch.entry, model::EncodeReplies(replies), id.token},
@@ -226,8 +230,7 @@ void Writer::Propose(Object& object, Batch batch) {
     if (ShardObserver* const observer = core_->seam.observer) {
       observer->OnProposing(*value, batch.ops[i]->request, batch.replies[i]);
     }
-    if (!PLANTED_BUG(kAnsweredWhenProposed)) continue;
-    queue_->Answer(*batch.ops[i], Result{Outcome::kOk, batch.replies[i], batch.entry, {}});
+    if (PLANTED_BUG(kAnsweredWhenProposed)) AnswerEarly(*queue_, batch, i);
   }
   object.requests.batch = std::move(batch);
   objects_->Propose(object, std::move(value));
@@ -243,7 +246,7 @@ ValuePtr Writer::MakeValue(Object& object) {
   const model::StoredKeys keys = CountKeys(object.decoded.state);
   value->live_keys = IsInternalObject(object.name) ? 0 : static_cast<uint32_t>(keys.count);
   value->expiry = ExpiryOf(keys);
-  if (!PLANTED_BUG(kWindowNotReplicated)) value->window = object.decoded.window.Encode();
+  STEP(value->window = object.decoded.window.Encode(), kWindowNotReplicated);
   value->payload = EncodeFor(core_->seam.store->data_format(), object.decoded.state);
   // An object whose last collection was deleted no longer needs the storage engine. An object that
   // gets its first collection starts without elements.
@@ -262,7 +265,7 @@ bool Writer::TooLarge(const Object& object, const Batch& batch, const Value& val
   const ValuePtr& before = object.log().chosen_value();
   const bool grows = before == nullptr || bytes > before->payload.size() + before->effects.size() ||
                      value.effects.size() > model::kObjectBytesMax;
-  return bytes > EntryBytesMax(core_->options, batch) && grows && !PLANTED_BUG(kObjectsGrowForEver);
+  return TRIGGER(bytes > EntryBytesMax(core_->options, batch) && grows, kObjectsGrowForEver);
 }
 
 // Refuses a batch whose object would grow too large to send, which would crash its node. If the
@@ -284,7 +287,7 @@ void Writer::Refuse(Object& object, Batch batch, Result refusal) {
   Op::TooLarge& too_large = batch.ops[0]->too_large;
   if (batch.ops.size() > 1) {
     queue_->PutBack(object, std::move(batch.ops));
-  } else if (too_large == Op::TooLarge::kOnNewestState || PLANTED_BUG(kRefusedOnOldState)) {
+  } else if (RULE(too_large == Op::TooLarge::kOnNewestState, kRefusedOnOldState)) {
     DECISION(object.name, "refuses {} as too large on entry {} (confirmed as the newest: {})",
              batch.ops[0]->request, object.log().chosen(),
              too_large == Op::TooLarge::kOnNewestState);
@@ -314,7 +317,7 @@ bool Writer::Settle(Object& object) {
     SOMETIMES(kBatchLost);
     DECISION(object.name, "has lost entry {} with value {}, and queues its {} requests again",
              batch.entry, batch.id, batch.ops.size());
-    if (lost.has_value()) object.decoded.state = *std::move(lost);
+    if (PLANTED_BUG(kEvaluatedOnLostState)) object.decoded.state = *std::move(lost);
     queue_->PutBack(object, std::move(batch.ops));
     return false;
   }
@@ -342,8 +345,7 @@ bool Writer::Won(Object& object, const Batch& batch) {
   if (!evaluator_->Decode(object)) return false;
   // The log holds only the newest entry. Its window shows whether our proposal was chosen earlier.
   const ProposalId* newest = object.decoded.window.FindProposer(core_->seam.self);
-  const bool won =
-      newest != nullptr && (*newest == batch.id || PLANTED_BUG(kOwnProposalNotCompared));
+  const bool won = newest != nullptr && RULE(*newest == batch.id, kOwnProposalNotCompared);
   DECISION(object.name,
            "counts its value {} as {}: entry {} is value {}, and names {} as its last chosen one",
            batch.id, won ? "chosen" : "not chosen", object.log().chosen(),

@@ -354,14 +354,16 @@ std::optional<Failure> ANewcomerHearsOfTwoVotes() {
 }
 
 TEST(UnanimityInASmallWorld, OutlastsChangesOfMembers) {
-  for (const auto& [play, bug] :
-       {std::pair(&AnOwnerReturns, BugNamed("kOwnerOutranksTwo")),
-        std::pair(&ANewcomerHearsOfTwoVotes, BugNamed("kUnanimousAfterChange"))}) {
+  // An assertion stops the first bug as it proposes the second value.
+  for (const auto& [play, bug, oracle] :
+       {std::tuple(&AnOwnerReturns, BugNamed("kOwnerOutranksTwo"), "check"),
+        std::tuple(&ANewcomerHearsOfTwoVotes, BugNamed("kUnanimousAfterChange"),
+                   "one chosen value")}) {
     EXPECT_FALSE(play().has_value());
     internal_planted_bug::active = bug;
     const std::optional<Failure> failure = play();
     internal_planted_bug::active = PlantedBug::kNone;
-    EXPECT_EQ(failure.value_or(Failure()).oracle, "one chosen value");
+    EXPECT_EQ(failure.value_or(Failure()).oracle, oracle);
   }
 }
 
