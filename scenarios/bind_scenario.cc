@@ -37,7 +37,8 @@ void BindCluster(const Io& io, sim::WorldOptions* world) {
               &world->old_data_format);
   }
   if (Io::kReads || world->old_protocol > 0)
-    io.Number("old_protocol", kOldestProtocolVersion, kProtocolOfRows - 1, &world->old_protocol);
+    io.Number("old_protocol", kHelloProtocolVersion, kOldestProtocolVersion - 1,
+              &world->old_protocol);
   if (Io::kReads || world->parts > 0) io.Number("parts", 1, 16, &world->parts);
   io.Check(world->parts == 0 || world->initial_members == 3 || initial_members >= 6, "parts",
            "need 3, 6, 9 or 12 `initial_members`");

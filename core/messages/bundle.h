@@ -63,9 +63,6 @@ struct Bitmap {
   Kind kind = Kind::kVoted;
   uint64_t number = 0;
   ItemSet items = 0;
-  // The bundle itself, so that the sending node can unbundle the bitmap for an older peer. It is
-  // not encoded, so a receiver must not use it.
-  Bundle about = {};
 };
 
 // The receiver handles the bitmaps first, and then the bundle.

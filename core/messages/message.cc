@@ -173,27 +173,6 @@ std::string Show(const Heartbeat& m) {
   return m.first ? text + ", first" : text;
 }
 
-std::vector<Message> SplitRows(const RowMessage& rows) {
-  std::vector<Message> singles;
-  std::vector<BundleItem> items;
-  for (const Bitmap& bitmap : rows.bitmaps) {
-    if (!ParseItems(bitmap.about, &items)) continue;
-    ForEachItem(bitmap.items & FirstItems(items.size()), [&](size_t i) {
-      singles.push_back(MessageOfBit(bitmap.kind, bitmap.about, items[i]));
-    });
-  }
-  if (!rows.bundle.has_value() || !ParseItems(*rows.bundle, &items)) return singles;
-  if (rows.bundle->reads() && items.size() > 1) {
-    ReadBundle reads;
-    for (const BundleItem& item : items)
-      reads.queries.push_back(std::get<ReadQuery>(MessageOfItem(*rows.bundle, item).body));
-    singles.emplace_back(std::move(reads));
-  } else {
-    for (const BundleItem& item : items) singles.push_back(MessageOfItem(*rows.bundle, item));
-  }
-  return singles;
-}
-
 }  // namespace
 
 const std::string* ObjectOf(const Message& message) {
@@ -241,24 +220,6 @@ bool IsBundle(const Message& message) {
   return std::holds_alternative<ReadBundle>(message.body) ||
          std::holds_alternative<UnchangedBundle>(message.body) ||
          std::holds_alternative<RowMessage>(message.body);
-}
-
-std::vector<Message> Unbundle(const Message& bundle) {
-  if (std::holds_alternative<WaiterNotice>(bundle.body)) return {};
-  std::vector<Message> singles;
-  if (const auto* rows = std::get_if<RowMessage>(&bundle.body)) {
-    singles = SplitRows(*rows);
-  } else if (const auto* asked = std::get_if<ReadBundle>(&bundle.body)) {
-    for (const ReadQuery& query : asked->queries) singles.emplace_back(query);
-  } else {
-    for (const ReadQuery& query : std::get<UnchangedBundle>(bundle.body).queries)
-      singles.emplace_back(Unchanged(query));
-  }
-  for (Message& single : singles) {
-    single.generation = bundle.generation;
-    single.configuration = bundle.configuration;
-  }
-  return singles;
 }
 
 }  // namespace paxosstore

@@ -408,11 +408,6 @@ Message MessageOfItem(const Bundle& bundle, const BundleItem& item);
 Message MessageOfBit(Bitmap::Kind kind, const Bundle& bundle, const BundleItem& item);
 
 bool IsBundle(const Message& message);
-// Splits a ReadBundle, an UnchangedBundle or a RowMessage into one message for each item and each
-// set bit, for a receiver whose binary does not support it. A bitmap without `about` is left out.
-// Several reads of a RowMessage become one ReadBundle, which the oldest receivers need split again.
-// A WaiterNotice has no older form, so the result is empty.
-std::vector<Message> Unbundle(const Message& bundle);
 
 }  // namespace paxosstore
 

@@ -21,11 +21,6 @@ struct FromPlace {
 // position, for a listing in hash order.
 using ListFrom = std::variant<std::string, FromPlace>;
 
-// The error text for a listing in hash order that is refused because the quorum includes a replica
-// with an older binary.
-inline constexpr char kListsOnlyByName[] =
-    "a replica runs an older version that can list objects only by name";
-
 struct ObjectPage {
   // The reason why the listing was refused; empty on success.
   std::string refused;

@@ -41,7 +41,7 @@ constexpr uint8_t kMessagesTag = WireFormatLite::MakeTag(wire::Packet::kMessages
 
 uint16_t SpokenUpto(const wire::Hello& hello) {
   return static_cast<uint16_t>(
-      std::clamp<uint32_t>(hello.speaks_upto(), kOldestProtocolVersion, UINT16_MAX));
+      std::clamp<uint32_t>(hello.speaks_upto(), kHelloProtocolVersion, UINT16_MAX));
 }
 
 CountUpdate CountUpdateOf(const wire::CountUpdate& in) {
@@ -139,10 +139,8 @@ bool IsReadableBy(const Message& message, uint32_t reads_upto) {
   return object == nullptr || !IsDefaultObject(*object);
 }
 
-uint16_t OldestProtocolOf(const Message& message) {
-  if (std::holds_alternative<RowMessage>(message.body)) return kProtocolOfRows;
-  if (std::holds_alternative<WaiterNotice>(message.body)) return kProtocolOfWaiters;
-  return IsBundle(message) ? kProtocolOfBundles : kOldestProtocolVersion;
+bool IsInProtocol(const Message& message, uint16_t version) {
+  return version >= kProtocolOfWaiters || !std::holds_alternative<WaiterNotice>(message.body);
 }
 
 FrameWriter::FrameWriter() : scratch_(std::make_unique<wire::Message>()) {}
@@ -166,9 +164,7 @@ void FrameWriter::MakeRoom(size_t size) {
 }
 
 bool FrameWriter::Add(const Message& message) {
-  if (version_ < OldestProtocolOf(message)) {
-    return std::ranges::all_of(Unbundle(message), [this](const Message& one) { return Add(one); });
-  }
+  if (!IsInProtocol(message, version_)) return true;
   if (IsFrequent(message, kShortBytes)) {
     MakeRoom(kShortBytes);
     AppendFrequent(message, frames_);

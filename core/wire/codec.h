@@ -36,9 +36,9 @@ inline constexpr uint32_t kOldestPeerDataFormat = 12;
 // Returns whether a node that reads data formats up to `reads_upto` can decode the message. The
 // caller must not send the message to a node that cannot.
 bool IsReadableBy(const Message& message, uint32_t reads_upto);
-// Returns the oldest protocol version that has this kind of message. A peer that speaks an older
-// one must be sent the result of Unbundle instead.
-uint16_t OldestProtocolOf(const Message& message);
+// Returns whether the protocol `version` has this kind of message. A peer that speaks an older one
+// works without such messages.
+bool IsInProtocol(const Message& message, uint16_t version);
 
 // The network address of a shard on one node, as given in that node's configuration file.
 struct Place {
@@ -97,7 +97,7 @@ class FrameWriter {
   ~FrameWriter();
 
   // Encodes `message` for sending. Returns false, and adds nothing, if the message exceeds the
-  // maximum frame size.
+  // maximum frame size. A message that the spoken version does not have is dropped.
   [[nodiscard]] bool Add(const Message& message);
   void AddHello(const Hello& hello);
   void AddSightings(const std::vector<Sighting>& sightings);
@@ -106,8 +106,7 @@ class FrameWriter {
   void AddHeartbeat();
 
   // Sets the protocol version of later frames, which should be the newest that both ends know.
-  // Until this call the writer uses the oldest version, in which both ends can announce their
-  // versions.
+  // Until this call the writer uses kHelloProtocolVersion.
   void Speak(uint16_t version) { version_ = version; }
 
   // Returns the number of encoded bytes that were added and not yet removed by Take.
@@ -134,7 +133,7 @@ class FrameWriter {
   void AddLong(size_t size);
   void AddPiece();
 
-  uint16_t version_ = kOldestProtocolVersion;
+  uint16_t version_ = kHelloProtocolVersion;
   std::string frames_;
   // The offset in `frames_` of the frame to which messages are still being added, or kNone.
   size_t open_at_ = kNone;

@@ -38,7 +38,7 @@ uint32_t Get32(const char* at) { return Get16(at) | static_cast<uint32_t>(Get16(
 std::string HeaderFault(const char* header) {
   if (Get32(header) != kFrameMagic) return "bad magic, this is not a frame";
   const uint16_t version = Get16(header + kVersionAt);
-  if (version < kOldestProtocolVersion || version > kProtocolVersion) {
+  if (version < kHelloProtocolVersion || version > kProtocolVersion) {
     return "protocol version " + std::to_string(version) + ", this node speaks " + SpokenVersions();
   }
   if (Get32(header + kHeaderCrcAt) != Crc32c({header, kHeaderCrcAt})) {

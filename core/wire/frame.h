@@ -25,14 +25,13 @@ inline constexpr uint32_t kFrameMagic = 0x31585350;
 // The newest and the oldest protocol version that this build supports. The handshake finds the
 // newest one that both ends know, and each frame names the version in which it is written.
 inline constexpr uint16_t kProtocolVersion = 9;
-inline constexpr uint16_t kOldestProtocolVersion = 4;
-// The first protocol version that can bundle many read queries or replies into one message.
-inline constexpr uint16_t kProtocolOfBundles = 5;
-// The first protocol version that has RowMessage (core/messages/bundle.h).
-inline constexpr uint16_t kProtocolOfRows = 7;
+inline constexpr uint16_t kOldestProtocolVersion = 7;
+// The version that a frame names until the peer's Hello has arrived. It is the same in all
+// releases, so that any two of them can exchange a Hello or a refusal.
+inline constexpr uint16_t kHelloProtocolVersion = 4;
 // The first protocol version that has WaiterNotice.
 inline constexpr uint16_t kProtocolOfWaiters = 8;
-// Returns the supported protocol versions as text, such as "4" or "4 to 6".
+// Returns the supported protocol versions as text, such as "7" or "7 to 9".
 std::string SpokenVersions();
 inline constexpr size_t kFrameHeaderBytes = 20;
 // The maximum size of a frame's payload in bytes. Writers and readers reject longer payloads.

@@ -11,7 +11,7 @@
 namespace paxosstore {
 
 void MessageBytes::Encode(const Message& message, std::string* frames) {
-  EncodeIn(OldestProtocolOf(message), message, frames);
+  EncodeIn(kProtocolVersion, message, frames);
 }
 
 void MessageBytes::EncodeIn(uint16_t version, const Message& message, std::string* frames) {

@@ -16,8 +16,8 @@ namespace paxosstore {
 
 class MessageBytes {
  public:
-  // Replaces `*frames` with the encoded message, in the oldest protocol version that supports the
-  // message. REQUIRES: the message is not longer than a frame may be.
+  // Replaces `*frames` with the encoded message, in the newest protocol version.
+  // REQUIRES: the message is not longer than a frame may be.
   void Encode(const Message& message, std::string* frames);
   // Replaces `*frames` with the message encoded in protocol version `version`. REQUIRES: that
   // version supports the message.

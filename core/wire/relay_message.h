@@ -14,8 +14,6 @@
 
 namespace paxosstore {
 
-// The first protocol version that has the pub/sub messages RelaySegment and RelayAck.
-inline constexpr uint16_t kProtocolOfRelay = 6;
 // The first protocol version that has CountUpdate, CountAck and RelaySegment::shard_ends.
 inline constexpr uint16_t kProtocolOfCounts = 8;
 // The first protocol version that has HealthQuery and HealthReply.

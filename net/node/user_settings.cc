@@ -36,8 +36,7 @@ void ReadUsers(const settings::FieldReader& resp, std::vector<net::User>* users)
   resp.Each("users", users, [&names](const settings::FieldReader& in, net::User* user) {
     user->name = "default";
     in.Text("name", &user->name);
-    in.Check(!user->name.empty() && user->name != net::Users::kNode, "name",
-             "is empty or reserved; choose another one");
+    in.Check(!user->name.empty(), "name", "is empty; give the user a name");
     in.Check(names.insert(user->name).second, "name",
              "is also that of an earlier user; give each user its own name");
     in.Require("hash");

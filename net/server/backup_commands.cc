@@ -8,8 +8,8 @@
 #include "core/model/errors.h"
 #include "core/model/limits.h"
 #include "core/model/object_dump.h"
-#include "net/server/key_scan.h"
 #include "net/server/outcome.h"
+#include "net/server/scan_cursor.h"
 #include "net/server/server_command.h"
 #include "net/server/submit_all.h"
 
@@ -93,8 +93,8 @@ OptionalReply ClusterBackup(ServerCall& call) {
                 page->Add(objects[i], DumpReply(backend, objects[i], std::move(result)));
               });
   };
-  ListObjectsByPlace(backend, from->shard, {from->object_place}, kObjectsOfBackupPage,
-                     std::move(dump_all));
+  backend.ListObjects(from->shard, FromPlace{from->object_place}, kObjectsOfBackupPage,
+                      std::move(dump_all));
   return std::nullopt;
 }
 

@@ -86,8 +86,7 @@ struct ServerCounters {
   uint64_t connections_evicted = 0;
   uint64_t bytes_in = 0;
   uint64_t bytes_out = 0;
-  // How often pub/sub messages from another node were lost for subscribers at this node, or on
-  // their way to a node that runs an older version.
+  // How often pub/sub messages from another node were lost for subscribers at this node.
   uint64_t pubsub_gaps = 0;
   // The number of subscribers that were disconnected because pub/sub messages were lost, or because
   // this node could not reach a majority.

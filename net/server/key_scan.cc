@@ -14,44 +14,6 @@
 namespace paxosstore::net {
 namespace {
 
-// Builds a page of a scan, ordered by PlaceOfObject, from a listing of the whole shard in name
-// order.
-struct ListingByName : std::enable_shared_from_this<ListingByName> {
-  static constexpr uint32_t kNamesAtOnce = 8192;
-  static constexpr uint64_t kObjectsOfPageMax = 1024;  // the caller reads them all at once
-
-  ListingByName(Backend* its_backend, uint32_t its_shard, FromPlace from, uint32_t count,
-                ObjectPageFn then)
-      : backend(its_backend),
-        shard(its_shard),
-        selector({[](std::string_view name) -> uint64_t { return PlaceOfObject(name); }, from.place,
-                  count, kObjectsOfPageMax}),
-        done(std::move(then)) {}
-
-  void ListAfter(std::string name) {
-    backend->ListObjects(
-        shard, std::move(name), kNamesAtOnce,
-        [self = shared_from_this()](ObjectPage page) { self->Take(std::move(page)); });
-  }
-
-  void Take(ObjectPage listed) {
-    if (!listed.refused.empty()) return std::move(done)(std::move(listed));
-    for (std::string& object : listed.objects) selector.Offer(std::move(object), {});
-    if (!listed.finished) return ListAfter(std::move(listed.upto));
-    PageSelector::Page selected = std::move(selector).Finish();
-    ObjectPage page;
-    for (PageSelector::Item& item : selected.items) page.objects.push_back(std::move(item.name));
-    page.next_place = static_cast<uint32_t>(selected.next.value_or(kObjectPlaces));
-    page.finished = !selected.next.has_value();
-    std::move(done)(std::move(page));
-  }
-
-  Backend* backend;
-  uint32_t shard;
-  PageSelector selector;
-  ObjectPageFn done;
-};
-
 struct KeyScan : std::enable_shared_from_this<KeyScan> {
   void OnListed(ObjectPage listed) {
     if (!listed.refused.empty()) {
@@ -130,15 +92,6 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
 
 }  // namespace
 
-void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32_t count,
-                        ObjectPageFn done) {
-  auto listed = [&backend, shard, from, count, done = std::move(done)](ObjectPage page) mutable {
-    if (page.refused != kListsOnlyByName) return std::move(done)(std::move(page));
-    std::make_shared<ListingByName>(&backend, shard, from, count, std::move(done))->ListAfter("");
-  };
-  backend.ListObjects(shard, from, count, std::move(listed));
-}
-
 void ScanKeys(Backend& backend, uint32_t database, ScanPosition from, uint32_t count,
               ScanPageFn done) {
   const auto scan = std::make_shared<KeyScan>();
@@ -155,7 +108,7 @@ void ScanKeys(Backend& backend, uint32_t database, ScanPosition from, uint32_t c
     scan->from.shard = backend.shards() - 1;
     return scan->OnListed(std::move(only));
   }
-  ListObjectsByPlace(backend, from.shard, {from.object_place}, count, [scan](ObjectPage listed) {
+  backend.ListObjects(from.shard, FromPlace{from.object_place}, count, [scan](ObjectPage listed) {
     KeepDatabaseZero(listed.objects);
     scan->OnListed(std::move(listed));
   });

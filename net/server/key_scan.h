@@ -19,12 +19,6 @@
 
 namespace paxosstore::net {
 
-// Lists about `count` objects of a shard in the order of their places (hashes of their names),
-// starting at `from`. Unlike Backend::ListObjects, this function also works while replicas run an
-// older version, in which case it reads all object names of the shard.
-void ListObjectsByPlace(Backend& backend, uint32_t shard, FromPlace from, uint32_t count,
-                        ObjectPageFn done);
-
 struct ScanPage {
   std::vector<KeyPage::Key> keys;
   // The position at which the scan continues. ScanCursorOf turns it into the client's cursor.

@@ -37,9 +37,6 @@ Reply OnlyForListenersError(std::string_view command) {
 
 bool MayRun(const ServerCore& core, const Session& session, const std::vector<std::string>& argv) {
   if (session.account != nullptr) return true;
-  if (session.user == Users::kNode) {
-    return argv.size() > 1 && SameWord(argv[0], "cluster") && SameWord(argv[1], "deliver");
-  }
   // Without users, only protected mode leaves a client without an account. AUTH and RESET would
   // log it in as "default".
   if (!core.shared->users->needed() && !PLANTED_BUG(kResetEndsProtectedMode)) return false;
@@ -89,10 +86,7 @@ Reply RefuseCommand(ServerCore& core, Session& session) {
     session.closing = true;
     return Reply::Error(std::string("DENIED ") + kProtectedModeText);
   }
-  return Reply::Error(
-      session.user.empty()
-          ? "NOAUTH Authentication required."
-          : "NOPERM a connection from another node may only deliver pub/sub messages");
+  return Reply::Error("NOAUTH Authentication required.");
 }
 
 }  // namespace paxosstore::net

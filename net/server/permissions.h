@@ -14,8 +14,8 @@
 namespace paxosstore::net {
 
 // Whether the session may run this command. Before AUTH, only commands with the flag no_auth are
-// allowed. Other nodes may run only CLUSTER DELIVER, and a client that protected mode excludes
-// may run nothing. Roles and key prefixes are checked later (user_limits.h).
+// allowed. A client that protected mode excludes may run nothing. Roles and key prefixes are
+// checked later (user_limits.h).
 bool MayRun(const ServerCore& core, const Session& session, const std::vector<std::string>& argv);
 // Returns the error for a command that MayRun has refused. If the reason is protected mode, it also
 // marks the session for closing.

@@ -9,7 +9,6 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "net/server/count_sync.h"
-#include "net/server/legacy_relay.h"
 #include "net/server/loops.h"
 #include "net/server/stop_check.h"
 #include "net/server/subscribers.h"
@@ -64,10 +63,10 @@ void Relay::Attach(TcpNetwork* network) {
 
 void Relay::FollowNodes() {
   if (network_ == nullptr) return;
-  for (auto& [node, peer] : peers_) peer.facts.reset();
+  for (auto& [node, peer] : peers_) peer.is_listed = false;
   for (const NodeFacts::Peer& facts : core_.node.Everybody()) {
     if (facts.id == core_.node.self) continue;
-    peers_[facts.id].facts = facts;
+    peers_[facts.id].is_listed = true;
     outbox_.AddPeer(facts.id);
   }
   ScheduleFlush();
@@ -96,36 +95,14 @@ bool Relay::IsCaughtUp() const {
 }
 
 void Relay::OnConnected(NodeId node, uint16_t protocol) {
-  Peer& peer = peers_[node];
-  if (protocol >= kProtocolOfRelay && !PLANTED_BUG(kRelayedOverClientPort)) {
-    peer.legacy.reset();
-    // An acknowledgement may have been dropped while there was no connection.
-    if (peer.delivered.stream != 0) network_->SendRelay(node, peer.delivered);
-  } else if (peer.legacy == nullptr) {
-    core_.log->warn(
-        "node {} runs an older program: until it is upgraded, pub/sub messages to and from it use "
-        "the client ports, and subscribers are not disconnected when some are lost",
-        node.value());
-    peer.legacy = MakeLegacyRelay(node);
-  }
-  DECISION(kWholeNode, "relays to node {} over its {} port: it speaks protocol {}", node,
-           peer.legacy == nullptr ? "peer" : "client", protocol);
+  const Peer& peer = peers_[node];
+  // An acknowledgement may have been dropped while there was no connection.
+  if (peer.delivered.stream != 0) network_->SendRelay(node, peer.delivered);
+  DECISION(kWholeNode, "relays to node {}, which speaks protocol {}", node, protocol);
   if (protocol >= kProtocolOfCounts) counts_->OnConnected(node);
   stop_check_->OnConnected(node, protocol);
   outbox_.OnConnected(node, core_.clock->Now());
   ScheduleFlush();
-}
-
-std::unique_ptr<LegacyRelay> Relay::MakeLegacyRelay(NodeId node) {
-  const auto acked = [this, node](const RelayAck& ack) { OnAck(node, ack); };
-  const auto lost = [this, node](const std::string& reason) {
-    ++core_.counters.pubsub_gaps;
-    if (legacy_losses_.Count(core_.clock->Now()) == 0) return;
-    core_.log->warn("subscribers at node {}, which runs an older program, may miss messages: {}",
-                    node.value(), reason);
-  };
-  return std::make_unique<LegacyRelay>(core_.executor, *core_.shared->users,
-                                       LegacyRelay::Hooks{acked, lost});
 }
 
 // The acknowledgement is sent only after all loops have delivered the messages. Otherwise a burst
@@ -134,7 +111,8 @@ void Relay::OnSegment(NodeId node, const RelaySegment& segment) {
   const auto received =
       std::make_shared<const Inbox::Received>(peers_[node].inbox.Receive(segment));
   const auto deliver = [received](ServerCore& core) {
-    const size_t disconnected = received->gap ? DisconnectSubscribers(core) : 0;
+    const bool gap = received->gap && !PLANTED_BUG(kRelayLossUnnoticed);
+    const size_t disconnected = gap ? DisconnectSubscribers(core) : 0;
     for (const auto& [kind, channel, message] : received->publications)
       Deliver(core, kind, channel, message);
     return disconnected;
@@ -166,10 +144,10 @@ void Relay::ScheduleFlush() {
 
 void Relay::Flush() {
   flush_is_due_ = false;
-  for (auto& [node, peer] : peers_) SendSegments(node, peer);
+  for (auto& [node, peer] : peers_) SendSegments(node);
   std::erase_if(peers_, [this](const auto& entry) {
     const auto& [node, peer] = entry;
-    if (peer.facts.has_value() || network_->Connected(node)) return false;
+    if (peer.is_listed || network_->Connected(node)) return false;
     outbox_.RemovePeer(node);
     return true;
   });
@@ -180,15 +158,11 @@ void Relay::Flush() {
     AwaitLag(waiter.lag_bytes, std::move(waiter.go_on));
 }
 
-void Relay::SendSegments(NodeId node, Peer& peer) {
+void Relay::SendSegments(NodeId node) {
   if (!network_->Connected(node)) return outbox_.OnDisconnected(node);
-  if (peer.legacy != nullptr && !peer.facts.has_value()) return;  // its client port is unknown
   while (std::optional<RelaySegment> segment = outbox_.Next(node)) {
-    if (peer.legacy != nullptr) {
-      peer.legacy->Send(*peer.facts, *segment);
-    } else {
-      network_->SendRelay(node, *std::move(segment));
-    }
+    if (PLANTED_BUG(kRelayLossUnnoticed)) OnAck(node, {segment->stream, segment->end});
+    network_->SendRelay(node, *std::move(segment));
   }
 }
 

@@ -12,20 +12,16 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <optional>
 #include <string_view>
 #include <vector>
 
 #include "core/runtime/executor.h"
 #include "net/server/inbox.h"
-#include "net/server/log_limit.h"
-#include "net/server/node_facts.h"
 #include "net/server/outbox.h"
 
 namespace paxosstore::net {
 
 class CountSync;
-class LegacyRelay;
 class StopCheck;
 class TcpNetwork;
 struct ServerCore;
@@ -58,9 +54,8 @@ class Relay {
   void AwaitLag(uint64_t bytes, Work go_on);
   // Returns whether the pub/sub messages that the connected peers had queued for this node have all
   // arrived. A starting node waits for this, so that its first subscribers get no old messages and
-  // are not disconnected for an earlier loss. Always false while a connected peer runs an older
-  // version, which needs up to a second to reconnect.
-  // The subscriber counts of these peers must have arrived too.
+  // are not disconnected for an earlier loss. The subscriber counts of these peers must have
+  // arrived too.
   bool IsCaughtUp() const;
   // Returns the part of the relay that exchanges subscriber counts. Any loop may call this.
   CountSync& counts() { return *counts_; }
@@ -69,14 +64,10 @@ class Relay {
 
  private:
   struct Peer {
-    // The peer's address and zone. If this is nullopt, the peer is removed as soon as it is
-    // disconnected.
-    std::optional<NodeFacts::Peer> facts;
+    // Whether ServerCore::node lists the peer. If not, it is removed once it is disconnected.
+    bool is_listed = false;
     Inbox inbox;
     RelayAck delivered;
-    // Delivers messages to the peer's client port while the peer runs an older version; otherwise
-    // null.
-    std::unique_ptr<LegacyRelay> legacy;
   };
   struct Waiter {
     uint64_t lag_bytes;
@@ -86,10 +77,9 @@ class Relay {
   void OnConnected(NodeId node, uint16_t protocol);
   void OnSegment(NodeId node, const RelaySegment& segment);
   void OnAck(NodeId node, const RelayAck& ack);
-  std::unique_ptr<LegacyRelay> MakeLegacyRelay(NodeId node);
   void ScheduleFlush();
   void Flush();
-  void SendSegments(NodeId node, Peer& peer);
+  void SendSegments(NodeId node);
 
   ServerCore& core_;
   TcpNetwork* network_ = nullptr;
@@ -101,7 +91,6 @@ class Relay {
   TimerId timer_;
   // Whether `timer_` is set to run Flush without delay.
   bool flush_is_due_ = false;
-  LogLimit legacy_losses_;
 };
 
 }  // namespace paxosstore::net

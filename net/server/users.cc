@@ -30,11 +30,8 @@ bool SameSecret(std::string_view a, std::string_view b) {
 }  // namespace
 
 Users::Users(System* system, const std::vector<User>& users) : system_(system) {
-  std::string all;
   for (const User& user : users) users_[user.name] = user;
-  for (const auto& [name, user] : users_) all += name + " " + user.hash + "\n";
   if (!needed()) return;
-  node_password_ = model::Sha1Hex("node of " + all);
   secret_.resize(kFingerprintSaltBytes);
   system_->FillSecurely(secret_);
   hasher_ = system_->NewLoop();
@@ -70,7 +67,7 @@ void Users::Check(Executor* loop, Login login, Done done) {
     std::move(done)(right ? Verdict::kRight : Verdict::kWrong);
   };
   if (!needed()) return decide(login.name == "default");
-  if (login.name == kNode) return decide(SameSecret(login.password, node_password_));
+  if (login.name == "(node)" && Find(login.name) == nullptr) return decide(false);
   std::string fingerprint = Fingerprint(login);
   std::unique_lock lock(mutex_);
   const auto known = right_.find(login.name);

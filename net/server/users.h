@@ -60,12 +60,6 @@ class Users {
   // Ends the client's login without a check, because its connection is closed.
   void Cancel(uint64_t client);
 
-  // The user name for relaying messages to and from nodes that run an older version
-  // (legacy_relay.h). This login works only between nodes that are configured with the same users
-  // and hashes.
-  static constexpr std::string_view kNode = "(node)";
-  const std::string& node_password() const { return node_password_; }
-
  private:
   struct Pending {
     Login login;
@@ -89,7 +83,6 @@ class Users {
   System* const system_;
   std::map<std::string, User> users_;  // by name
   const User without_password_{"default", ""};
-  std::string node_password_;
   // This process's random salt for password fingerprints, the fast hashes that recognize a repeated
   // login.
   std::string secret_;

@@ -78,6 +78,11 @@ std::string HelloFault(const Hello& hello, const Identity& me,
     return "it reads data formats only up to " + std::to_string(hello.reads_upto) +
            ", and the oldest supported format is " + std::to_string(kOldestPeerDataFormat);
   }
+  if (hello.speaks_upto < kOldestProtocolVersion) {
+    return "it speaks protocols only up to " + std::to_string(hello.speaks_upto) +
+           ", and the oldest supported protocol is " + std::to_string(kOldestProtocolVersion) +
+           "; upgrade all nodes to version 1.0 first";
+  }
   if (hello.cluster != me.cluster && !PLANTED_BUG(kOtherClusterAdmitted)) {
     return "it belongs to another cluster (name, members, zones or number of shards differ)";
   }

@@ -87,7 +87,7 @@ class OldFolders(unittest.TestCase):
         name, version = said.splitlines()[0].split(" ", 1)
         self.assertEqual(name, "paxosstored")
         self.assertRegex(version, r"\(commit .+, data format 15\)$")
-        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 4 to 9$")
+        self.assertRegex(said, r"(?m)^files: log segment 3, .*\nprotocol between nodes: 7 to 9$")
         self.assertIn(f" paxosstored {version}: node 1 ", self.nodes.log(1))
         self.assertIn(f"paxosstore_version:{version}\r\n", self.nodes.ask(1, ("INFO", "server"))[0])
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """usage: pubsub_test.py PATH/TO/paxosstored [PATH/TO/older/paxosstored]
 
-Pub/sub between three nodes: a subscriber gets every message, or is disconnected. With a program of protocol version 5 as
+Pub/sub between three nodes: a subscriber gets every message, or is disconnected. With the program of an earlier release as
 the second argument, a cluster of both programs is tested too.
 """
 
@@ -158,32 +158,19 @@ class PubSub(unittest.TestCase):
         self.nodes.running[3].send_signal(signal.SIGCONT)
         self.await_count(self.connect(3), 1)
 
-    def start_beside_older(self):
+    def test_messages_travel_to_and_from_an_older_program(self):
         """Node 1 has the older program."""
         if self.older is None:
             self.skipTest("no older program is given")
+        self.add_user(1, 2, 3)
         self.nodes.binary = self.older
         self.nodes.start(1)
         self.nodes.binary = self.binary
         self.start(2, 3)
-
-    def test_messages_travel_to_and_from_an_older_program(self):
-        self.add_user(1, 2, 3)
-        self.start_beside_older()
         for publisher, subscriber, count in ((1, 2, 10), (2, 1, 400)):
             with self.subscribe(subscriber) as client:
                 self.publish(self.connect(publisher), count, LONG)
                 self.assert_receives(client, count)
-        self.assertIn("node 1 runs an older program", self.nodes.log(2))
-
-    def test_what_an_older_program_refuses_is_counted_and_logged(self):
-        self.add_user(1)
-        self.add_user(2, 3)
-        self.start_beside_older()
-        publisher = self.connect(2)
-        self.publish(publisher, 10)
-        self.wait_until(lambda: "may miss messages: it answers WRONGPASS" in self.nodes.log(2))
-        self.assertNotIn("pubsub_gaps:0", publisher.call("INFO", "stats"))
 
 
 if __name__ == "__main__":

@@ -152,7 +152,7 @@ class SafeDefaults(unittest.TestCase):
             f'{user} role: "admin" key_prefixes: "a"': "cannot limit an administrator",
             f'{user} key_prefixes: ""': "key_prefixes: is empty",
             f'{user} key_prefixes: "a*"': "not a pattern",
-            f'{user} name: "(node)"': "reserved",
+            f'{user} name: ""': "name: is empty",
             f"{user} }} users {{ {user}": "earlier user",
         }
         settings = {f"resp {{ users {{ {text} }} }}": error for text, error in mistakes.items()}

@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/place.h"
 #include "core/model/whole_state.h"
 #include "net/asio/asio_executor.h"
 #include "net/server/server.h"
@@ -80,23 +81,33 @@ class MemoryBackend : public Backend {
       std::move(done)(snapshot.live_keys);
     });
   }
-  // Lists only by name, as older programs do. tests/integration/scans_test.py lists by place.
-  void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) override {
-    EXPECT_EQ(shard, 0u);
-    if (std::holds_alternative<FromPlace>(from)) {
-      return Answer([done = std::move(done)]() mutable {
-        std::move(done)(ObjectPage::Refused(kListsOnlyByName));
-      });
-    }
-    const std::string& after = std::get<std::string>(from);
+  ObjectPage PageByName(const std::string& after, uint32_t limit) const {
     ObjectPage page;
     auto it = after.empty() ? states_.begin() : states_.upper_bound(after);
     for (; it != states_.end() && page.objects.size() < limit; ++it) {
       page.objects.push_back(it->first);
     }
     page.finished = it == states_.end();
-    page.live_keys = states_.size();
     if (!page.objects.empty()) page.upto = page.objects.back();
+    return page;
+  }
+  ObjectPage PageByPlace(FromPlace from, uint32_t limit) const {
+    std::map<uint32_t, std::vector<std::string>> places;
+    for (const auto& [name, state] : states_) places[PlaceOfObject(name)].push_back(name);
+    ObjectPage page;
+    auto it = places.lower_bound(from.place);
+    for (; it != places.end() && page.objects.size() < limit; ++it)
+      page.objects.insert(page.objects.end(), it->second.begin(), it->second.end());
+    page.finished = it == places.end();
+    page.next_place = page.finished ? kObjectPlaces : it->first;
+    return page;
+  }
+  void ListObjects(uint32_t shard, ListFrom from, uint32_t limit, ObjectPageFn done) override {
+    EXPECT_EQ(shard, 0u);
+    const auto* after = std::get_if<std::string>(&from);
+    ObjectPage page = after != nullptr ? PageByName(*after, limit)
+                                       : PageByPlace(std::get<FromPlace>(from), limit);
+    page.live_keys = states_.size();
     if (outcome != Outcome::kOk || lists_refused) page = ObjectPage::Refused("because");
     Answer([done = std::move(done), page = std::move(page)]() mutable {
       std::move(done)(std::move(page));

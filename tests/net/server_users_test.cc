@@ -125,16 +125,5 @@ TEST(LoginBudgetTest, WorkBeyondTheBurstIsPaidForByABoundedPause) {
   EXPECT_EQ(budget.Charge(0, now + LoginBudget::kPauseMax * 2), Duration());
 }
 
-// Nodes with an older program know the hashes, and prove it; with that they can do nothing else.
-TEST_F(UsersTest, OtherNodesOnlyBringMessages) {
-  const Users same(&RealSystem(), {With("ann", "sesame"), With("default", "open")});
-  auto wire = Connect();
-  EXPECT_TRUE(Says(*wire, "AUTH (node) x\r\n", kWrong));
-  EXPECT_TRUE(Says(*wire, "AUTH (node) " + same.node_password() + "\r\n", "+OK\r\n"));
-  EXPECT_TRUE(Says(*wire, "CLUSTER DELIVER news hello\r\n", ":0\r\n"));
-  EXPECT_TRUE(Says(*wire, "GET k\r\n",
-                   "-NOPERM a connection from another node may only deliver pub/sub messages\r\n"));
-}
-
 }  // namespace
 }  // namespace paxosstore::net

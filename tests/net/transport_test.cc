@@ -344,6 +344,13 @@ TEST_F(TransportTest, WrongNodeOrShardIsRefused) {
   const Identity old{kCluster, NodeId(2), ShardId(0), Incarnation(1), 0, /*reads_upto=*/11};
   EXPECT_EQ(HelloFault(old.ToHello(), me, peers),
             "it reads data formats only up to 11, and the oldest supported format is 12");
+  Hello older{kCluster, NodeId(2), ShardId(0), Incarnation(1), ""};
+  older.speaks_upto = 7;
+  EXPECT_EQ(HelloFault(older, me, peers), "");
+  older.speaks_upto = 6;
+  EXPECT_EQ(HelloFault(older, me, peers),
+            "it speaks protocols only up to 6, and the oldest supported protocol is 7; upgrade all "
+            "nodes to version 1.0 first");
   EXPECT_EQ(HelloFault(me.ToRefusal("no\nforged line"), me, peers),
             "refused this node: no?forged line");
   EXPECT_NE(ClusterHash("a", peers, 1), ClusterHash("b", peers, 1));
@@ -357,9 +364,9 @@ TEST_F(TransportTest, AnotherProtocolVersionIsLoggedHereAndToldToTheOtherSide) {
   std::string hello(kFrameHeaderBytes, '\0');
   SealFrame(hello, 0, 99);
   const std::string answer = Answer(loop_, a.network->port(), hello);
-  EXPECT_TRUE(a.Logged("frame at offset 0: protocol version 99, this node speaks 4"))
+  EXPECT_TRUE(a.Logged("frame at offset 0: protocol version 99, this node speaks 7"))
       << a.lines.str();
-  EXPECT_NE(answer.find("protocol version 99, this node speaks 4"), std::string::npos);
+  EXPECT_NE(answer.find("protocol version 99, this node speaks 7"), std::string::npos);
 }
 
 TEST_F(TransportTest, DamagedBytesEndTheirConnectionAndNothingElse) {

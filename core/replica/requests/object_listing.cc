@@ -47,7 +47,6 @@ void ObjectListing::Ask(Listing& listing) {
 
 void ObjectListing::OnTimer(uint64_t round) {
   Listing& listing = listings_.at(round);
-  if (listing.met_older_program) return End(round, ObjectPage::Refused(kListsOnlyByName));
   if (context_.clock->Now() < listing.deadline) return Ask(listing);
   End(round, ObjectPage::Refused("no quorum answered"));
 }
@@ -55,11 +54,7 @@ void ObjectListing::OnTimer(uint64_t round) {
 void ObjectListing::Receive(NodeId from, const ListReply& reply) {
   const auto found = listings_.find(reply.round);
   if (found == listings_.end()) return;
-  // The other replicas may still form a majority before the timer fires.
-  if (found->second.query.from_place.has_value() && !reply.next_place.has_value()) {
-    found->second.met_older_program = true;
-    return;
-  }
+  if (found->second.query.from_place.has_value() && !reply.next_place.has_value()) return;
   found->second.replies[from] = reply;
   EndIfComplete(reply.round);
 }

@@ -75,9 +75,6 @@ class ObjectListing {
     std::map<NodeId, ListReply> replies;
     NodeId has_all;
     TimerId timer;
-    // True if a replica runs an older binary: it was asked to list in hash order
-    // (ListQuery::from_place), but has listed in name order.
-    bool met_older_program = false;
   };
   void Ask(Listing& listing);
   void OnTimer(uint64_t round);

@@ -12,14 +12,14 @@ void BundleSender::Send(NodeId to, const Bundle& bundle) { Flush(to, bundle); }
 
 void BundleSender::Answer(NodeId to, Bitmap::Kind kind, const Bundle& bundle, ItemSet items) {
   if (items == 0 || core_->failed) return;
-  unsent_[to].push_back({kind, bundle.number, items, bundle});
+  unsent_[to].push_back({kind, bundle.number, items});
   Flush(to, std::nullopt);
 }
 
 void BundleSender::OweNotice(const Group& group, const Bundle& bundle, ItemSet items) {
   for (const NodeId node : group.Nodes()) {
     if (node == group.SelfId()) continue;
-    unsent_[node].push_back({Bitmap::Kind::kChosen, bundle.number, items, bundle});
+    unsent_[node].push_back({Bitmap::Kind::kChosen, bundle.number, items});
     if (timer_ == TimerId())
       timer_ = core_->seam.executor->After(CommitNotices::kDelay,
                                            core_->Guarded([this] { SendNotices(); }));

@@ -73,7 +73,7 @@ void DrawBundles(RandomStream& random, Scenario* scenario) {
   if (scenario->level == Level::kNodes) {
     if (random.Below(8) == 0) DrawLongPipelines(random, scenario);
   } else if (world.nodes > 1 && random.Below(8) == 0) {
-    world.old_protocol = kProtocolOfRows - 1;
+    world.old_protocol = kOldestProtocolVersion - 1;
   }
   const uint64_t eighth = random.Below(8);
   const bool is_wide = scenario->workload.home_nodes > 0;

@@ -112,7 +112,8 @@ void ReplicaHost::StartProcess() {
   options.store.memory_lost = memory_lost_ && options.store.repair;
   options.store.format_to_write = [this] { return data_format_; };
   options.store.raise_format = [this](uint32_t format) { return RaiseDataFormat(format); };
-  if (native() != nullptr && speaks_upto() < kProtocolOfRows) options.shard.bundle_items_max = 0;
+  if (native() != nullptr && speaks_upto() < kOldestProtocolVersion)
+    options.shard.bundle_items_max = 0;
   process_->replica->Start(options);
 }
 

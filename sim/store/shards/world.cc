@@ -55,7 +55,7 @@ World::World(uint64_t seed, WorldOptions options)
       [](const Frame& frame) { return WireSize(static_cast<const Message&>(*frame)); });
   if (options_.record) hash_.StartRecording();
   if (options_.guests == nullptr) WatchTraffic();
-  if (options_.guests != nullptr || options_.old_protocol != 0)
+  if (options_.old_protocol != 0)
     network_.set_split(std::bind_front(&World::SplitForOldLink, this));
   if (options_.wire) {
     network_.set_carry([this](const Frame& frame, FrameNumber number, bool corrupt) {
@@ -128,14 +128,21 @@ const Message* World::RepliedTo(const Hop& hop) const {
 std::optional<std::vector<Frame>> World::SplitForOldLink(NodeId from, ShardId shard, NodeId to,
                                                          const Frame& frame) {
   const auto& message = static_cast<const Message&>(*frame);
-  if (!IsBundle(message)) return std::nullopt;
+  if (!std::holds_alternative<RowMessage>(message.body)) return std::nullopt;
   const uint32_t version = std::min(host(from, shard).speaks_upto(), host(to, shard).speaks_upto());
-  if (version >= OldestProtocolOf(message)) return std::nullopt;
+  if (version >= kOldestProtocolVersion) return std::nullopt;
   std::vector<Message> singles;
   bundles_.OnSend({from, shard, to}, message, &singles);
-  // The bitmaps of a guest have lost Bitmap::about in its pipe, so Unbundle would leave them out.
-  const bool is_from_guest = host(from, shard).router() == nullptr;
-  return FramesOf(is_from_guest && !singles.empty() ? std::move(singles) : Unbundle(message));
+  // Several read queries, which come last, stay together in one ReadBundle.
+  ReadBundle reads;
+  for (const Message& single : singles) {
+    if (const auto* query = std::get_if<ReadQuery>(&single.body)) reads.queries.push_back(*query);
+  }
+  if (reads.queries.size() > 1) {
+    for (size_t i = 1; i < reads.queries.size(); ++i) singles.pop_back();
+    singles.back().body = std::move(reads);
+  }
+  return FramesOf(std::move(singles));
 }
 
 void World::CheckSent(const Hop& hop, const Message& message) {

@@ -235,8 +235,11 @@ TEST(CodecTest, NoMutationOfABundleCrashesTheParser) {
     for (size_t bit = 0; bit < good.items->size() * 8; ++bit) {
       const auto bad = std::make_shared<std::string>(*good.items);
       (*bad)[bit / 8] ^= static_cast<char>(1 << bit % 8);
-      EXPECT_LE(Unbundle(Message(RowMessage{{}, Bundle{1, good.ballot, bad}})).size(),
-                kBundleItemsMax);
+      const Bundle bundle{1, good.ballot, bad};
+      std::vector<BundleItem> items;
+      if (!ParseItems(bundle, &items)) continue;
+      EXPECT_LE(items.size(), kBundleItemsMax);
+      for (const BundleItem& item : items) MessageOfItem(bundle, item);
     }
   }
 }
@@ -296,26 +299,8 @@ TEST(CodecTest, FramesAreInTheVersionThatBothKnow) {
   writer.Speak(kProtocolVersion + 1);  // as a later build may
   writer.AddHeartbeat();
   writer.Take(&second);
-  EXPECT_EQ(first[4], kOldestProtocolVersion) << "before anything is known of the other end";
+  EXPECT_EQ(first[4], kHelloProtocolVersion) << "before anything is known of the other end";
   EXPECT_EQ(second[4], kProtocolVersion + 1);
-}
-
-TEST(CodecTest, WhoKnowsNoBundlesGetsTheirParts) {
-  const ReadQuery k{"k", 1, EntryId(2)}, l{"l", 3, EntryId()};
-  const auto stamped = [](auto body) {
-    Message message(std::move(body));
-    message.generation = Generation(4);
-    message.configuration = ConfigurationId(5);
-    return message;
-  };
-  FrameWriter writer, expected;
-  ASSERT_TRUE(writer.Add(stamped(ReadBundle{{k, l}})) && writer.Add(stamped(UnchangedBundle{{k}})));
-  ASSERT_TRUE(expected.Add(stamped(k)) && expected.Add(stamped(l)) &&
-              expected.Add(stamped(ReadReply{"k", 1, EntryId(2), {}, false, {}})));
-  std::string frames, expected_frames;
-  writer.Take(&frames);
-  expected.Take(&expected_frames);
-  EXPECT_EQ(frames, expected_frames);
 }
 
 // Returns what a peer that speaks `version` decodes of `message`.
@@ -329,39 +314,10 @@ absl::StatusOr<DecodedPacket> ReceivedIn(uint16_t version, const Message& messag
   return packet;
 }
 
-TEST(CodecTest, AnOlderPeerGetsOneMessageForEachBitAndItem) {
-  Message rows(RowMessage{{{Bitmap::Kind::kVoted, 9, 0b01, SomeAccepts()},
-                           {Bitmap::Kind::kChosen, 9, 0b10, SomeAccepts()},
-                           {Bitmap::Kind::kCurrent, 8, 0, SomeReads()},
-                           {Bitmap::Kind::kCurrent, 8, 0b01, SomeReads()}},
-                          SomeAccepts()});
-  rows.generation = Generation(4);
-  std::string texts;
-  const DecodedPacket packet = ReceivedIn(6, rows).value();
-  for (const auto& single : packet.messages) {
-    EXPECT_EQ(single->generation, rows.generation);
-    texts += ToString(*single) + "\n";
-  }
-  EXPECT_EQ(
-      texts,
-      "paxos k[6] state(m=0.2 n=0.2) view(m=- n=-)\n"
-      "paxos l chosen(2@0.2)\n"
-      "read! k round 8 at 5 pending(m=- n=-)\n"
-      "paxos k[6] state(m=- n=-) view(m=- n=-) accept request(m=0.2 n=0.2 v=2/7/42) chosen(5@3.2)\n"
-      "paxos l[2] state(m=- n=-) view(m=- n=-) accept request(m=0.2 n=0.2 v=2/7/42)\n");
-}
-
-TEST(CodecTest, ReadsStayTogetherUnlessThePeerIsTooOldForThat) {
-  const Message rows(RowMessage{{}, SomeReads()});
-  EXPECT_EQ(ToString(*ReceivedIn(5, rows).value().messages.at(0)), "read? k at 5, l at 0");
-  EXPECT_EQ(ToString(*ReceivedIn(4, rows).value().messages.at(1)), "read? l round 8 at 0");
-}
-
-TEST(CodecTest, ABitmapArrivesWithoutItsBundle) {
-  const Message rows(RowMessage{{{Bitmap::Kind::kVoted, 9, 0b11, SomeAccepts()}}, SomeReads()});
+TEST(CodecTest, ABitmapAndABundleShareAMessage) {
+  const Message rows(RowMessage{{{Bitmap::Kind::kVoted, 9, 0b11}}, SomeReads()});
   const auto received = ReceivedIn(7, rows).value().messages.at(0);
   EXPECT_EQ(ToString(*received), "voted in bundle 9: 0 1; bundle 8 of reads: k[5] l[0]");
-  EXPECT_EQ(std::get<RowMessage>(received->body).bitmaps.at(0).about.items, nullptr);
 }
 
 TEST(CodecTest, MalformedBundlesAndBitmapsAreRefused) {

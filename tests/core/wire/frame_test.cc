@@ -107,7 +107,7 @@ TEST(FrameTest, ErrorsSayWhatAndWhere) {
   EXPECT_EQ(ReadAll("GET / HTTP/1.1\r\nHost: x\r\n").back(),
             "error: frame at offset 0: bad magic, this is not a frame");
   EXPECT_EQ(ReadAll(FrameOf("x", 10)).back(),
-            "error: frame at offset 0: protocol version 10, this node speaks 4 to 9");
+            "error: frame at offset 0: protocol version 10, this node speaks 7 to 9");
 }
 
 TEST(FrameTest, ErrorIsForEver) {

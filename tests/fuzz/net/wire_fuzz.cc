@@ -39,7 +39,11 @@ FUZZ_TARGET(net_wire) {
   DecodedPacket packet;
   static_cast<void>(reader.Decode(bytes, &packet));
   AsStream(bytes);
-  for (const Ballot ballot : {Ballot(), FastBallot(NodeId(1))})
-    Unbundle(Message(RowMessage{{}, Bundle{1, ballot, std::make_shared<std::string>(bytes)}}));
+  for (const Ballot ballot : {Ballot(), FastBallot(NodeId(1))}) {
+    const Bundle bundle{1, ballot, std::make_shared<std::string>(bytes)};
+    std::vector<BundleItem> items;
+    if (!ParseItems(bundle, &items)) continue;
+    for (const BundleItem& item : items) MessageOfItem(bundle, item);
+  }
   return 0;
 }

@@ -328,7 +328,6 @@ void Guest::Greet(const guest::Hello& simulator) {
   hello->set_moves(true);
   hello->set_holds_parts(true);
   hello->set_unanimous(true);
-  hello->set_bundles(role_.speaks_upto >= kProtocolOfBundles);
   hello->set_reads_upto(role_.reads_upto);
   hello->set_speaks_upto(role_.speaks_upto);
   hello->mutable_cannot_tell()->Assign(role_.cannot_tell.begin(), role_.cannot_tell.end());

@@ -100,7 +100,7 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
   guest->moves_ = is.moves();
   guest->negotiates_ = is.reads_upto() != 0;
   guest->reads_upto_ = guest->negotiates_ ? is.reads_upto() : FormatNamedIn(is.build());
-  guest->wire_version_ = CommonWireVersion(is.speaks_upto(), is.bundles());
+  guest->wire_version_ = CommonWireVersion(is.speaks_upto());
   guest->cannot_tell_.assign(is.cannot_tell().begin(), is.cannot_tell().end());
   if (is.shared_memory() != 0) guest->pipe_.Share(std::move(boxes));
   if (is.protocol() != kGuestProtocol) {
@@ -118,6 +118,8 @@ absl::StatusOr<std::unique_ptr<GuestProcess>> GuestProcess::Start(const std::str
     return NoGuest(program, "does not answer " + guest::Look::At_Name(needed) +
                                 ", which the oracles need in every run");
   }
+  if (guest->wire_version_ < kOldestProtocolVersion)
+    return NoGuest(program, "speaks none of the protocols " + SpokenVersions() + " between nodes");
   return guest;
 }
 

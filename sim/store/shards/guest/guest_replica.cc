@@ -38,7 +38,6 @@ guest::Turn MakeTurn(const ReplicaSeam& seam, const storage::StoreOptions& store
   turn.set_now_ns(seam.clock->Now().ns);
   turn.set_wall_ms(seam.clock->WallNow().ms);
   turn.set_free_bytes(seam.disk->FreeBytes());
-  turn.set_bundles(true);
   turn.set_reads_async(true);
   turn.set_speaks_upto(kProtocolVersion);
   turn.set_data_format(store.format_to_write());
@@ -183,10 +182,9 @@ void GuestReplica::CarryOut(const guest::Act& act) {
     case guest::Act::kListen:
       return seam_.network->SetHandler([this](NodeId from, const Frame& frame) {
         const auto& message = static_cast<const Message&>(*frame);
-        // Drop what the guest cannot read, as a real link does (net/transport/outgoing.cc). The
-        // world splits bundles for an older guest, unless they were sent before that guest started.
+        // Drop what the guest cannot read, as a real link does (net/transport/outgoing.cc).
         if (!IsReadableBy(message, guest_->reads_upto()) ||
-            guest_->wire_version() < OldestProtocolOf(message))
+            !IsInProtocol(message, guest_->wire_version()))
           return;
         guest::Turn turn = MakeTurn(seam_, store_);
         turn.mutable_deliver()->set_from(from.value());

@@ -164,11 +164,7 @@ void RemoteDisk::SyncDirectory(Done done) {
 
 void RemoteNetwork::Send(NodeId to, Frame frame) {
   const auto& message = static_cast<const Message&>(*frame);
-  if (link_->wire_version() < OldestProtocolOf(message)) {
-    for (Message& single : Unbundle(message))
-      Send(to, std::make_shared<Message>(std::move(single)));
-    return;
-  }
+  if (!IsInProtocol(message, link_->wire_version())) return;
   guest::Send* const send = link_->Add()->mutable_send();
   send->set_to(to.value());
   bytes_.EncodeIn(link_->wire_version(), message, send->mutable_frames());

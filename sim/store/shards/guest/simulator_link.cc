@@ -12,7 +12,7 @@ void SimulatorLink::Take(const guest::Turn& turn) {
   now_ = Instant{turn.now_ns()};
   wall_ = WallTime{turn.wall_ms()};
   free_bytes_ = turn.free_bytes();
-  wire_version_ = CommonWireVersion(turn.speaks_upto(), turn.bundles());
+  wire_version_ = CommonWireVersion(turn.speaks_upto());
   data_format_ = turn.data_format();
   reads_async_ = turn.reads_async();
   read_data_ = turn.run().data();

@@ -98,8 +98,7 @@ void ToMessage(const ShardStats& stats, guest::Done* out) {
   }
 }
 
-uint16_t CommonWireVersion(uint32_t speaks_upto, bool bundles) {
-  if (speaks_upto == 0) return bundles ? kProtocolOfBundles : kOldestProtocolVersion;
+uint16_t CommonWireVersion(uint32_t speaks_upto) {
   return static_cast<uint16_t>(std::min<uint32_t>(speaks_upto, kProtocolVersion));
 }
 

@@ -15,9 +15,8 @@ namespace paxosstore::sim {
 inline constexpr uint32_t kGuestProtocol = 1;
 
 // Returns the newest version of the wire protocol (core/wire) that both this build and the other
-// process support. `speaks_upto` is the newest version that the other process reports. An older
-// build reports only `bundles`: whether it supports bundled read messages.
-uint16_t CommonWireVersion(uint32_t speaks_upto, bool bundles);
+// process support. `speaks_upto` is the newest version that the other process reports.
+uint16_t CommonWireVersion(uint32_t speaks_upto);
 
 void ToMessage(const absl::Status& status, guest::Status* out);
 absl::Status FromMessage(const guest::Status& in);

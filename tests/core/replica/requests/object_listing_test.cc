@@ -53,7 +53,7 @@ TEST(ObjectListing, NamesWhatAnyOfAMajorityHasAsFarAsAllHaveLooked) {
   EXPECT_TRUE(replica.page->finished);
 }
 
-TEST(ObjectListing, ByPlaceEndsWhereTheFirstReplicaHasStoppedAndIgnoresOlderPrograms) {
+TEST(ObjectListing, ByPlaceEndsWhereTheFirstReplicaHasStopped) {
   std::vector<std::string> names = {"a", "b", "c", "d", "e"};
   std::ranges::sort(names, {}, PlaceOfObject);
   ListingReplica replica;
@@ -65,10 +65,6 @@ TEST(ObjectListing, ByPlaceEndsWhereTheFirstReplicaHasStoppedAndIgnoresOlderProg
   ASSERT_TRUE(replica.page.has_value());
   EXPECT_THAT(replica.page->objects, testing::UnorderedElementsAre(names[1], names[2]));
   EXPECT_EQ(replica.page->next_place, PlaceOfObject(names[3]));
-  replica.Next(FromPlace(), 10);
-  replica.Answer(n2, {}, true, "");
-  replica.Run(Milliseconds(200));
-  EXPECT_EQ(replica.page.value_or(ObjectPage()).refused, kListsOnlyByName);
 }
 
 TEST(ObjectListing, APageNeverEndsBetweenTwoObjectsOfOnePlace) {

@@ -35,7 +35,7 @@ class SeenBundlesTest : public testing::Test {
 TEST_F(SeenBundlesTest, ABitMeansWhatItsReceiverHasSent) {
   const Bundle other = ReadsOf(7, {"x", "y"});
   EXPECT_EQ(Send(there_.Back(), {{}, other}), "read? x round 7 at 3;read? y round 7 at 3;");
-  EXPECT_EQ(Send(there_.Back(), {{{Bitmap::Kind::kCurrent, 7, 0b10, other}}, {}}),
+  EXPECT_EQ(Send(there_.Back(), {{{Bitmap::Kind::kCurrent, 7, 0b10}}, {}}),
             "read! l round 7 at 3 pending(m=- n=-);");
   EXPECT_FALSE(judge_.failure().has_value());
 }
