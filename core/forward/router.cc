@@ -75,6 +75,7 @@ bool Router::ReplicaHasEarlier(const Request& request) const {
 }
 
 void Router::Submit(Request&& request, ResultFn&& done) {
+  if (context_.on_submit != nullptr) context_.on_submit(request, &done);
   DECISION_IF(forwarder_.has_value() || !ServesHere(request.object), request.object,
               "{} {} (serves the object: {}, earlier requests at its replica: {}, forwarded: {})",
               StaysHere(request) ? "keeps" : "will forward", request, ServesHere(request.object),

@@ -6,6 +6,7 @@
 #define PAXOSSTORE_CORE_FORWARD_ROUTER_H_
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -30,6 +31,8 @@ class Router final : public ShardService {
     Network* network;
     Random* random;
     Disk* disk;
+    // If this is set, it sees each request of a client first, and may wrap its callback.
+    std::function<void(const Request&, ResultFn*)> on_submit = nullptr;
   };
   Router(Route route, Context context, const ShardOptions& options, ReplicaLifecycle::Hooks hooks);
   ~Router() override;

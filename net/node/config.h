@@ -25,6 +25,8 @@
 
 namespace paxosstore {
 
+class ShardTap;
+
 struct NodeConfig {
   struct Node {
     NodeId id;
@@ -71,6 +73,8 @@ struct NodeConfig {
   storage::EngineOptions engines;
   // The newest data format that this node reads. Tests raise it to imitate a later version.
   uint32_t reads_upto = storage::kDataFormat;
+  // The observer of the shards of a simulated node. It is null in production.
+  ShardTap* tap = nullptr;
 
   const Node& Self() const;
   // Resolves a path in the configuration: a relative one starts at the directory of `file`.

@@ -60,8 +60,9 @@ absl::Status NodeShard::Prepare(Route first, bool had_directory) {
     events_.members(now);
   };
   hooks.audience = [this] { return network_.Reachable(); };
-  host_.Init(std::move(first), {&system_->clock(), loop_, &network_, random_.get(), disk_.get()},
-             &config_->shard, std::move(hooks));
+  Router::Context runtime{&system_->clock(), loop_, &network_, random_.get(), disk_.get()};
+  if (config_->tap != nullptr) tap_ = config_->tap->Attach(first.shard, &host_, &runtime, &hooks);
+  host_.Init(std::move(first), runtime, &config_->shard, std::move(hooks));
   return network_.Listen(config_->peer_listen,
                          static_cast<uint16_t>(config_->Self().peer_port + route().shard.value()));
 }

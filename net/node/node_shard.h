@@ -112,6 +112,7 @@ class NodeShard {
   ShardOwner owner_;
   net::TcpNetwork network_;
   net::Reach reach_{&network_};
+  std::shared_ptr<void> tap_;  // the result of ShardTap::Attach, or null
   ShardHost host_;
 };
 

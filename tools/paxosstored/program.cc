@@ -150,7 +150,7 @@ int PrintHash(System& system) {
   return 0;
 }
 
-int Run(System& system, const Arguments& arguments, const std::string& version) {
+int Run(System& system, const Arguments& arguments, const std::string& version, ShardTap* tap) {
   if (arguments.hash_password) return PrintHash(system);
   if (!arguments.new_secret.empty()) return MakeSecret(system, arguments.new_secret);
   if (arguments.config.empty())
@@ -173,6 +173,7 @@ int Run(System& system, const Arguments& arguments, const std::string& version) 
   }
   config->store.memory_lost = arguments.disk_restored;
   config->version = version;
+  config->tap = tap;
   config->reads_upto = arguments.reads_upto;
   return Serve(system, *std::move(config));
 }
@@ -180,7 +181,7 @@ int Run(System& system, const Arguments& arguments, const std::string& version) 
 }  // namespace
 
 int RunPaxosstored(System& system, const std::vector<std::string>& arguments,
-                   const std::string& version) {
+                   const std::string& version, ShardTap* tap) {
   Arguments given;
   CommandLine line(kAbout, "paxosstored");
   line.Footer(kTeach);
@@ -206,7 +207,7 @@ int RunPaxosstored(System& system, const std::vector<std::string>& arguments,
               storage::kOldestDataFormat)
       .Named("N");
   if (const std::optional<int> code = line.Parse(system.console(), arguments)) return *code;
-  return Run(system, given, version);
+  return Run(system, given, version, tap);
 }
 
 }  // namespace paxosstore

@@ -85,6 +85,17 @@ class ShardHost {
   std::unique_ptr<Shard> shard_;
 };
 
+// The interface through which the simulator observes the shards of a whole node.
+class ShardTap {
+ public:
+  virtual ~ShardTap() = default;
+
+  // Called before ShardHost::Init. The tap may wrap the members of `runtime` and `hooks`. The node
+  // keeps the result until it has destroyed `host`.
+  virtual std::shared_ptr<void> Attach(ShardId shard, ShardHost* host, Router::Context* runtime,
+                                       ShardHost::Hooks* hooks) = 0;
+};
+
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_NET_NODE_HOST_SHARD_HOST_H_
