@@ -5,3 +5,8 @@ function(paxosstore_library name)
   target_link_libraries(${name} PUBLIC ${L_LINK} PRIVATE paxosstore::warnings)
   paxosstore_precompile(${name})
 endfunction()
+
+# Links all objects of the library into its users, also those that only register themselves.
+function(paxosstore_link_whole name)
+  target_link_libraries(${name} INTERFACE $<TARGET_OBJECTS:${name}>)
+endfunction()

@@ -9,7 +9,7 @@
 #include "net/node/settings/units.h"
 #include "scenarios/bind.h"
 #include "sim/store/clients/workload/command_maker.h"
-#include "sim/store/oracles/names.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::scenarios {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "absl/strings/str_format.h"
 #include "reports/text_summary.h"
-#include "sim/store/oracles/names.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/subject/store_case.h"
 

@@ -14,7 +14,7 @@
 #include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
 #include "sim/store/clients/workload/commands/forms.h"
-#include "sim/store/oracles/names.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::scenarios {
 namespace {

@@ -9,7 +9,7 @@
 #include "scenarios/schedule_file.h"
 #include "scenarios/writer.h"
 #include "sim/lib/campaign/digest.h"
-#include "sim/store/oracles/names.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/run/bugs/canary_bugs.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/subject/store_case.h"

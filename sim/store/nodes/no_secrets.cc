@@ -4,11 +4,13 @@
 #include <utility>
 
 #include "absl/strings/ascii.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr char kNoSecretName[] = "no secret is logged";
+ORACLE_PROMISE(kNoSecretName, "no secret is logged",
+               "No node and no paxosctl command prints a password, a hash, a key or a join token.");
 
 // Each secret of a simulated cluster contains one of these texts.
 constexpr std::pair<std::string_view, const char*> kSecretMarks[] = {

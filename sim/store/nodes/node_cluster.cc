@@ -5,11 +5,14 @@
 
 #include "absl/strings/match.h"
 #include "sim/store/nodes/no_secrets.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr char kExitsName[] = "nodes exit only for a reason";
+ORACLE_PROMISE(kExitsName, "nodes exit only for a reason",
+               "A node exits only after a signal, its removal or an error of its disk, and it does "
+               "exit after SIGTERM.");
 constexpr char kSecret[] = "only for the nodes of one simulated cluster\n";
 constexpr uint32_t kProcessors = 2;
 // The default of `resp { drain_max }`, and the time that a node may need beyond that limit.

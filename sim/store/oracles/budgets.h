@@ -12,10 +12,12 @@
 
 #include "core/runtime/time.h"
 #include "sim/store/oracles/ledger.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kBudgetsName[] = "budgets kept";
+ORACLE_PROMISE(kBudgetsName, "budgets kept",
+               "Messages, ballots and memory stay in proportion to what clients have asked for.");
 
 // The size of a run and the resources that it has used. OverBudget compares the two.
 struct Spent {

@@ -50,14 +50,14 @@ CompleteListing::CompleteListing(Judge* judge, const Ledger* ledger,
 }
 
 void CompleteListing::OnPage(const ListFrom& from, const ObjectPage& page) {
-  if (!Advances(from, page)) judge_->Fail(kName, "a page ends where it begins");
+  if (!Advances(from, page)) judge_->Fail(kListingsName, "a page ends where it begins");
   for (const std::string& name : page.objects) {
-    if (!listed_.insert(name).second) judge_->Fail(kName, name + " is listed twice");
+    if (!listed_.insert(name).second) judge_->Fail(kListingsName, name + " is listed twice");
     const auto has_name = [&](const Tracked& one) {
       return ledger_->objects()[one.place].name == name;
     };
     if (std::ranges::none_of(objects_, has_name)) {
-      judge_->Fail(kName, name + " is listed, but is no object of a client in this shard");
+      judge_->Fail(kListingsName, name + " is listed, but is no object of a client in this shard");
     }
   }
   if (page.finished) CheckNothingIsMissing();
@@ -67,8 +67,9 @@ void CompleteListing::CheckNothingIsMissing() const {
   for (const Tracked& tracked : objects_) {
     const ObjectTrack& object = ledger_->objects()[tracked.place];
     if (listed_.contains(object.name) || KeysSince(object, tracked.chosen).least == 0) continue;
-    judge_->Fail(kName, object.name + " is not listed, although it has had keys since entry " +
-                            std::to_string(tracked.chosen) + ", which was chosen before");
+    judge_->Fail(kListingsName, object.name +
+                                    " is not listed, although it has had keys since entry " +
+                                    std::to_string(tracked.chosen) + ", which was chosen before");
   }
 }
 
@@ -80,9 +81,9 @@ void CompleteListing::CheckCount(uint64_t live_keys) const {
     most += range.most;
   }
   if (live_keys >= least && live_keys <= most) return;
-  judge_->Fail(kName, "the shard counts " + std::to_string(live_keys) +
-                          " keys, but its replicas have had between " + std::to_string(least) +
-                          " and " + std::to_string(most));
+  judge_->Fail(kListingsName, "the shard counts " + std::to_string(live_keys) +
+                                  " keys, but its replicas have had between " +
+                                  std::to_string(least) + " and " + std::to_string(most));
 }
 
 std::vector<uint32_t> CompleteListing::Listed() const {

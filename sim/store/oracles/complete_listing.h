@@ -12,13 +12,16 @@
 #include "core/messages/object_page.h"
 #include "sim/lib/kernel/judge.h"
 #include "sim/store/oracles/ledger.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(
+    kListingsName, "listings are complete",
+    "A walk over a shard names each object once, and every object that has had keys all the time.");
+
 class CompleteListing {
  public:
-  static constexpr char kName[] = "listings are complete";
-
   // Creates the oracle for one paged listing of a shard's objects; call it when the listing begins.
   // `objects` are the indexes in `ledger` of all objects that clients use in the shard. Both
   // pointers must outlive this object.

@@ -10,10 +10,13 @@
 #include "core/base/ids.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/shard.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kConvergenceName[] = "replicas converge";
+ORACLE_PROMISE(kConvergenceName, "replicas converge",
+               "Once the faults are over and the clients have stopped, all replicas reach the same "
+               "version and value of each object, and no entry stays pending.");
 
 // The state of an object at one replica.
 struct ReplicaState {

@@ -14,14 +14,17 @@
 
 #include "core/messages/message.h"
 #include "core/replica/shard.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/traffic.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(
+    kIdleName, "an idle cluster is quiet",
+    "Without clients and faults, the cluster stops writing and sends only periodic messages.");
+
 class Idle {
  public:
-  static constexpr char kName[] = "an idle cluster is quiet";
-
   // Starts to measure at `now` for how long the cluster is quiet. `options` gives the timer
   // periods.
   Idle(const ShardOptions& options, Instant now) : options_(options), quiet_since_(now) {}

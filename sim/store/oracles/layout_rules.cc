@@ -22,9 +22,9 @@ void LayoutRules::CheckLegal(ShardId shard, const Configuration& now) {
   removed.insert(now.former.begin(), now.former.end());
   for (const SlotGroup& group : now.AllGroups()) {
     if (group.nodes.size() < 3 || group.nodes.size() > 5)
-      judge_->Fail(kName, "a group does not have three to five nodes: " + ToString(now));
+      judge_->Fail(kLayoutRulesName, "a group does not have three to five nodes: " + ToString(now));
     if (std::ranges::any_of(group.nodes, [&](NodeId node) { return removed.contains(node); }))
-      judge_->Fail(kName, "a removed node holds slots: " + ToString(now));
+      judge_->Fail(kLayoutRulesName, "a removed node holds slots: " + ToString(now));
   }
 }
 
@@ -34,7 +34,7 @@ void LayoutRules::CheckZones(const Configuration& now) {
     std::set<std::string> zones;
     for (const NodeId node : group.nodes) zones.insert(zones_.at(node));
     if (zones.size() < 3)
-      judge_->Fail(kName, "a group lies in fewer than three zones: " + ToString(now));
+      judge_->Fail(kLayoutRulesName, "a group lies in fewer than three zones: " + ToString(now));
   }
 }
 
@@ -47,7 +47,8 @@ void LayoutRules::CheckJointQuorums(const Configuration& now) {
       if (std::ranges::count_if(group.nodes, in_its_zone) > 1) sharing.push_back(node);
     }
     if (sharing.size() == 2 && group.handover != sharing)
-      judge_->Fail(kName, "a group has no quorum without one of its zones: " + ToString(now));
+      judge_->Fail(kLayoutRulesName,
+                   "a group has no quorum without one of its zones: " + ToString(now));
   }
 }
 
@@ -67,8 +68,8 @@ void LayoutRules::CheckRegionsKept(const Groups& before, const Groups& after) {
       const uint32_t slot = std::max(was.slots.first, is.slots.first);
       if (slot > std::min(was.slots.last, is.slots.last)) continue;
       if (std::ranges::includes(RegionsOf(was), RegionsOf(is))) continue;
-      judge_->Fail(kName, "slot " + std::to_string(slot) +
-                              " has reached another region, although nobody moved it");
+      judge_->Fail(kLayoutRulesName, "slot " + std::to_string(slot) +
+                                         " has reached another region, although nobody moved it");
     }
   }
 }
@@ -80,9 +81,9 @@ void LayoutRules::CheckEven(const Groups& groups) {
       // The planner stops balancing when two nodes differ by a twentieth, or by a few of the
       // smallest slot ranges that it moves.
       if (zones_.at(node) != zones_.at(other) || many <= few + std::max(many / 20, 16u)) continue;
-      judge_->Fail(kName, "node " + ToString(node) + " holds " + std::to_string(many) +
-                              " slots, and node " + ToString(other) + " of its zone only " +
-                              std::to_string(few));
+      judge_->Fail(kLayoutRulesName, "node " + ToString(node) + " holds " + std::to_string(many) +
+                                         " slots, and node " + ToString(other) +
+                                         " of its zone only " + std::to_string(few));
     }
   }
 }
@@ -96,8 +97,9 @@ void LayoutRules::CheckPartners(const Groups& groups) {
       };
       if (zones_.at(one.first) == zones_.at(other.first) || std::ranges::any_of(groups, has_both))
         continue;
-      judge_->Fail(kName, "nodes " + ToString(one.first) + " and " + ToString(other.first) +
-                              " lie in different zones, but share no slot");
+      judge_->Fail(kLayoutRulesName, "nodes " + ToString(one.first) + " and " +
+                                         ToString(other.first) +
+                                         " lie in different zones, but share no slot");
     }
   }
 }

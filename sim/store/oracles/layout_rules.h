@@ -11,12 +11,16 @@
 
 #include "core/paxoslog/configuration.h"
 #include "sim/lib/kernel/judge.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(kLayoutRulesName, "layout rules",
+               "Every group of replicas has three to five nodes. Planned changes keep it in three "
+               "zones and in its region, and give the nodes of a zone equal shares.");
+
 class LayoutRules {
  public:
-  static constexpr char kName[] = "layout rules";
   using Groups = std::vector<SlotGroup>;
 
   // Creates the oracle. `zones` maps every node to its zone (failure domain). A zone name such as

@@ -7,17 +7,28 @@
 #include <memory>
 #include <vector>
 
+#include "sim/store/oracles/promise.h"
 #include "sim/store/shards/monitor.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kForwardingName[] = "forwarding rules";
-inline constexpr char kFencingName[] = "old generations are fenced";
-inline constexpr char kPromptAnswersName[] = "answers are prompt";
-inline constexpr char kRebuildableName[] = "elements can be rebuilt";
-inline constexpr char kRepairPaceName[] = "repair keeps its pace";
-inline constexpr char kTurnsName[] = "writers take turns";
+ORACLE_PROMISE(kForwardingName, "forwarding rules",
+               "A forwarded request goes to a replica that can serve it, and is sent to another "
+               "replica in time if the first does not answer.");
+ORACLE_PROMISE(kFencingName, "old generations are fenced",
+               "No replica counts a message that another replica sent before it lost its disk, and "
+               "no two disks vote under one generation.");
+ORACLE_PROMISE(kPromptAnswersName, "answers are prompt",
+               "A replica that can answer a message at once does not wait for a timer.");
+ORACLE_PROMISE(kRebuildableName, "elements can be rebuilt",
+               "Any quorum of undamaged disks has the elements and log entries that are needed to "
+               "rebuild an object.");
+ORACLE_PROMISE(
+    kRepairPaceName, "repair keeps its pace",
+    "Background repair covers all groups, obeys its rate limits, and slows down for clients.");
+ORACLE_PROMISE(kTurnsName, "writers take turns",
+               "A write that waits for a busy object neither expires nor starves.");
 
 // Each of these functions creates the monitor that the source file of the same name describes, such
 // as fencing.cc. `world` must outlive the monitor.

@@ -7,10 +7,13 @@
 #include <string>
 
 #include "sim/store/model/history/history.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kPipelineOrderName[] = "pipelines keep their order";
+ORACLE_PROMISE(kPipelineOrderName, "pipelines keep their order",
+               "The requests of one connection for one object take effect in the order in which "
+               "they were sent.");
 
 // Checks that two requests of one connection for one object took effect in the order in which they
 // were sent. Describes the violation, or returns nullopt if there is none. `are_adjacent` means

@@ -8,7 +8,7 @@ namespace paxosstore::sim {
 
 void SeenBundles::OnSend(const Hop& hop, const Message& message, std::vector<Message>* singles) {
   if (!Expand(hop, message, singles)) {
-    judge_->Fail(kName,
+    judge_->Fail(kWireName,
                  "n" + ToString(hop.from) + " sends n" + ToString(hop.to) +
                      " a malformed bundle, or a bitmap that fits no bundle: " + ToString(message));
   }

@@ -14,14 +14,16 @@
 #include "absl/container/flat_hash_map.h"
 #include "core/messages/message.h"
 #include "sim/lib/kernel/judge.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/traffic.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(kWireName, "the wire carries messages",
+               "A message arrives as it was sent, and one with a flipped bit is refused.");
+
 class SeenBundles {
  public:
-  static constexpr char kName[] = "the wire carries messages";
-
   // `judge` must outlive this object.
   explicit SeenBundles(Judge* judge) : judge_(judge) {}
 

@@ -13,10 +13,13 @@
 #include "core/base/ids.h"
 #include "core/messages/request.h"
 #include "sim/store/model/history/history.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kWatchIsolatesName[] = "WATCH isolates";
+ORACLE_PROMISE(kWatchIsolatesName, "WATCH isolates",
+               "EXEC runs only if the watched key has not changed, and it is aborted only if "
+               "another request may have written the object.");
 
 // Checks that the watched key was not written between `watch` and `exec`, an EXEC that has run.
 // Describes the violation, or returns nullopt. `operations` is the history of the object so far.

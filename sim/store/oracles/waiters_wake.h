@@ -11,10 +11,13 @@
 #include "core/base/ids.h"
 #include "core/runtime/time.h"
 #include "sim/store/model/history/history.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kWaitersWakeName[] = "waiters wake";
+ORACLE_PROMISE(kWaitersWakeName, "waiters wake",
+               "A blocked request reacts soon to a write, and stays when its key moves. A node "
+               "that is cut off refuses it.");
 
 // A blocking request, such as BLPOP, that has no request id and that its node has answered.
 struct EndedWait {

@@ -102,7 +102,7 @@ void RealRun::WaitForChanges() {
     PassUntil(now() + Milliseconds(50), "members change");
   }
   if (changes.idle()) return;
-  judge_.Fail(sim::Operator::kName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
+  judge_.Fail(sim::kChangesEndName, "paxosctl says:\n" + LastLines(changes.log(), kLogLinesShown));
 }
 
 void RealRun::JudgeSilence(const std::string& oracle, const std::string& what) {

@@ -6,3 +6,5 @@ paxosstore_library(sim_store_run
     swarm_whole_nodes.cc
   LINK sim_store_faults sim_history sim_monitors sim_probe sim_store_clients sim_store_mistakes sim_store_operator
     sim_store_trace sim_workload sim_world absl::cleanup)
+# A program that reads scenarios must know the names of all oracles, even if it runs none.
+paxosstore_link_whole(sim_store_run)

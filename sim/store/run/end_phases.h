@@ -6,15 +6,21 @@
 
 #include "absl/functional/function_ref.h"
 #include "core/runtime/time.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/repair_spec.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kBackgroundWorkEndsName[] = "background work ends";
-inline constexpr char kFailoverName[] = "failover is quick";
-inline constexpr char kRepairEndsName[] = "repair ends under load";
+ORACLE_PROMISE(kBackgroundWorkEndsName, "background work ends",
+               "Without clients, every member becomes complete, keeps to its memory limits, and "
+               "removes its tombstones and damaged files.");
+ORACLE_PROMISE(kFailoverName, "failover is quick",
+               "A node that stops costs the next request at most two round trips.");
+ORACLE_PROMISE(
+    kRepairEndsName, "repair ends under load",
+    "Damage that nobody reads is found and repaired in bounded time, even while clients write.");
 
 // A function that advances the simulation by the given time. It returns false if the run is over,
 // because it has failed or reached RunOptions::until.

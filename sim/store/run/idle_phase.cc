@@ -158,7 +158,7 @@ bool RunIdlePhase(World& world, PassFn pass) {
   std::optional<std::string> work = background.Find(world);
   while (work.has_value() || !idle.IsQuiet(world.now())) {
     if (world.now() >= deadline) {
-      world.judge().Fail(work.has_value() ? kBackgroundWorkEndsName : Idle::kName,
+      world.judge().Fail(work.has_value() ? kBackgroundWorkEndsName : kIdleName,
                          "after " + ToString(allowed) + " without clients, " +
                              work.value_or(idle.last_activity()));
       return false;

@@ -136,7 +136,7 @@ bool ShardRun::Converge() {
       difference = "an operation has not ended";
       continue;
     }
-    oracle = Operator::kName;
+    oracle = kChangesEndName;
     difference = injector_.FindUnfinishedChange();
     if (difference.has_value()) continue;
     oracle = kConvergenceName;

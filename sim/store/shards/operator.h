@@ -11,14 +11,17 @@
 
 #include "core/cluster/layout.h"
 #include "sim/store/oracles/layout_rules.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(kChangesEndName, "changes of members end",
+               "Once the faults are over, each requested change of members is made or refused, and "
+               "every member completes its state transfer.");
+
 class Operator {
  public:
-  static constexpr char kName[] = "changes of members end";
-
   // Creates a simulated operator that changes the members of `world`. No event of the world may run
   // after the operator is destroyed.
   explicit Operator(World* world);

@@ -61,7 +61,7 @@ void PlannedStops::Poll(NodeId node) {
     if (!is_drained && IsFaultFreeSince(*world_, stop.since) &&
         std::ranges::none_of(shards, has_changed)) {
       world_->judge().Fail(
-          kName,
+          kPlannedChangesName,
           "node " + ToString(node) + " has been stopping since " + ToString(stop.since) +
               ExpectedAndSeen("all shards drain within " + ToString(StopBound(world_->options())),
                               std::to_string(stop.shards_drained) + " of " +
@@ -92,7 +92,7 @@ void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Resul
   if (result.reason != kGivenAway && result.reason != kShuttingDown) return;
   if (world.now() - arrived > world.options().shard.request_timeout / 2) return;
   if (!IsFaultFreeSince(world, arrived)) return;
-  world.judge().Fail(PlannedStops::kName, "node " + ToString(node) +
+  world.judge().Fail(kPlannedChangesName, "node " + ToString(node) +
                                               " does not know the outcome of a request of " +
                                               ToString(arrived) + ", because " + result.reason +
                                               ": " + ToString(operation));

@@ -11,14 +11,17 @@
 
 #include "core/messages/request.h"
 #include "sim/store/model/history/history.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(kPlannedChangesName, "planned changes are clean",
+               "Without faults, a planned stop ends in time, and neither a stop nor a change of "
+               "members leaves the outcome of a request unknown.");
+
 class PlannedStops {
  public:
-  static constexpr char kName[] = "planned changes are clean";
-
   // Creates an object that stops nodes of `world` gracefully. No event of the world may run after
   // it is destroyed.
   explicit PlannedStops(World* world) : world_(world) {}

@@ -57,9 +57,9 @@ void Listing::Ask(const ListFrom& from) {
     if (!page.refused.empty() && settled && among == world.ConfigurationOf(shard_) &&
         AreAllDisksIntact() && IsFaultFreeSince(world, asked_at) &&
         world.now() - asked_at > LongestRoundTrip(world.options()) * 4) {
-      world.judge().Fail(CompleteListing::kName,
-                         "a page is refused: " + page.refused + "\n  expected: a page of shard " +
-                             ToString(shard_) + ", because there was no fault");
+      world.judge().Fail(kListingsName, "a page is refused: " + page.refused +
+                                            "\n  expected: a page of shard " + ToString(shard_) +
+                                            ", because there was no fault");
     }
     OnPage(from, page);
   };

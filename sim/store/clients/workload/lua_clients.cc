@@ -178,11 +178,10 @@ void RunProtected(LuaClients::State& state, absl::FunctionRef<void(lua_State*)> 
   };
   lua_State* const lua = state.lua.get();
   if (lua_cpcall(lua, run, &work) != 0) {
-    state.judge->Fail(LuaClients::kName,
-                      model::TextAt(lua, -1).value_or("an error without a text"));
+    state.judge->Fail(kLuaRunsName, model::TextAt(lua, -1).value_or("an error without a text"));
     lua_pop(lua, 1);
   }
-  if (const char* const limit = state.lua.exceeded()) state.judge->Fail(LuaClients::kName, limit);
+  if (const char* const limit = state.lua.exceeded()) state.judge->Fail(kLuaRunsName, limit);
 }
 
 void RunChunk(lua_State* lua, std::string_view text, const std::string& name) {

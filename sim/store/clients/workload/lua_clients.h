@@ -14,13 +14,15 @@
 #include "sim/lib/kernel/judge.h"
 #include "sim/store/clients/workload/workload_spec.h"
 #include "sim/store/model/history/history.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(kLuaRunsName, "Lua runs",
+               "The scenario's Lua program raises no error and stays within its limits.");
+
 class LuaClients {
  public:
-  // The oracle that fails if the program raises an error or exceeds a limit.
-  static constexpr char kName[] = "Lua runs";
   // What a step waits for. If neither field is set, the step has ended.
   struct Wait {
     std::optional<ScriptedOperation> request;

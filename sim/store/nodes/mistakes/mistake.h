@@ -14,12 +14,16 @@
 #include "sim/lib/faults/fault.h"
 #include "sim/store/nodes/mistakes/machine_files.h"
 #include "sim/store/nodes/operator/operator_desk.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
 // The names of the oracles.
-inline constexpr char kMistakeRefusedName[] = "mistakes are refused";
-inline constexpr char kMistakeHarmlessName[] = "mistakes are harmless";
+ORACLE_PROMISE(kMistakeRefusedName, "mistakes are refused",
+               "A node that is set up wrongly serves no data, and a message names the cause.");
+ORACLE_PROMISE(kMistakeHarmlessName, "mistakes are harmless",
+               "After a mistake of the operator no client gets old or foreign data, and the "
+               "cluster recovers once the mistake is corrected.");
 
 class Mistake {
  public:

@@ -8,14 +8,22 @@
 
 #include "absl/status/status.h"
 #include "sim/store/nodes/operator/operator_desk.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kProceduresEndName[] = "procedures end";
-inline constexpr char kHealthIsTrueName[] = "health is true";
-inline constexpr char kCommandsDoWhatTheySayName[] = "commands do what they say";
-inline constexpr char kCommandsSucceedName[] = "commands succeed without faults";
-inline constexpr char kCopiesAreCompleteName[] = "backups and exports are complete";
+ORACLE_PROMISE(kProceduresEndName, "procedures end",
+               "Once the faults are over, each procedure of the operator completes.");
+ORACLE_PROMISE(
+    kHealthIsTrueName, "health is true",
+    "If `paxosctl health` exits with 0, all members are up, and any one of them may be stopped.");
+ORACLE_PROMISE(kCommandsDoWhatTheySayName, "commands do what they say",
+               "A command of paxosctl that exits with 0 has done what it reports.");
+ORACLE_PROMISE(kCommandsSucceedName, "commands succeed without faults",
+               "A valid command of paxosctl succeeds in a healthy cluster.");
+ORACLE_PROMISE(kCopiesAreCompleteName, "backups and exports are complete",
+               "A backup, and an export or a recovery from a majority, hold every write that was "
+               "acknowledged before they began.");
 
 // Repeats `attempt` until it returns OK, and then returns true. If it still fails a minute after
 // both the end of the faults and this call, fails the run with `goal` and the last error, and

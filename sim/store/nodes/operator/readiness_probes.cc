@@ -6,11 +6,14 @@
 
 #include "absl/strings/match.h"
 #include "sim/store/nodes/operator/node_requests.h"
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr char kReadinessIsTrueName[] = "readiness is true";
+ORACLE_PROMISE(kReadinessIsTrueName, "readiness is true",
+               "/readyz succeeds in a healthy cluster, but not at a node that is starting, is "
+               "stopping, has failed or has lost its majority.");
 constexpr Duration kReadinessFollowsWithin = Seconds(20);
 
 bool LogsService(const std::string& line) { return absl::StrContains(line, " ready: "); }

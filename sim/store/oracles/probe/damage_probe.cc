@@ -70,7 +70,8 @@ void DamageProbe::Probe(RandomStream& random) {
     const std::optional<ImageDamage> damage = DamageEngineFile(sources, random, &image);
     if (!damage.has_value()) continue;
     const auto fail = [&](const char*, const std::string& what) {
-      world_->judge().Fail(kName, shadow->name() + ": " + what + "\n  after " + ToString(*damage));
+      world_->judge().Fail(kDamageNoticedName,
+                           shadow->name() + ": " + what + "\n  after " + ToString(*damage));
     };
     ProbeEngines(std::move(image), world_->options().engines, shadow->engine(),
                  {fail, [] { return true; }}, random);
@@ -102,8 +103,8 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
       wrong = "the start deletes the file before anything is repaired";
     }
     if (!wrong.has_value()) continue;
-    world_->judge().Fail(
-        kName, host().shadow()->name() + ": " + *wrong + "\n  after " + ToString(*damage));
+    world_->judge().Fail(kDamageNoticedName, host().shadow()->name() + ": " + *wrong +
+                                                 "\n  after " + ToString(*damage));
   }
 }
 

@@ -15,15 +15,18 @@
 #include "core/paxoslog/generations.h"
 #include "sim/store/oracles/probe/image_damage.h"
 #include "sim/store/oracles/probe/image_recovery.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 
+ORACLE_PROMISE(kDamageNoticedName, "damage is noticed",
+               "A store with a damaged file refuses to start, knows of its loss, or reports "
+               "errors. It never returns wrong or outdated data as if nothing had happened.");
+
 // Damages copies of the disk of one shard of one node, and checks that the store detects it.
 class DamageProbe {
  public:
-  static constexpr char kName[] = "damage is noticed";
-
   // Creates a probe for the disk of `shard` on `node`. `world` must outlive it.
   DamageProbe(World* world, NodeId node, ShardId shard)
       : world_(world), node_(node), shard_(shard) {}

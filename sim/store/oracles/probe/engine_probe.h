@@ -5,13 +5,16 @@
 
 #include "sim/lib/kernel/sim_random.h"
 #include "sim/store/oracles/probe/image_disk.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/shadow/engine_shadow.h"
 #include "sim/store/oracles/shadow/shadow_context.h"
 #include "storage/engines/engine_options.h"
 
 namespace paxosstore::sim {
 
-inline constexpr char kSpaceGivenBackName[] = "space is given back";
+ORACLE_PROMISE(kSpaceGivenBackName, "space is given back",
+               "After all objects are dropped, the storage engines finish their background work, "
+               "and their files shrink.");
 
 // Opens the storage engines on `image`, and checks them against the model `shadow`: each object
 // must be in a state that a crash may leave, and have the data of that state.

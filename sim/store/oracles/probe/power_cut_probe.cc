@@ -76,8 +76,9 @@ void PowerCutProbe::MaybeProbeEngines(Machine& machine, RandomStream& random) {
   CrashImage image = BuildCrashImage(directory, choices);
   ++images_;
   const auto fail = [&](const char*, const std::string& what) {
-    world_->judge().Fail(kName, shadow->name() + ": " + what + "\n  after a power cut with" +
-                                    (image.story.empty() ? " nothing lost" : image.story));
+    world_->judge().Fail(kPowerCutName, shadow->name() + ": " + what +
+                                            "\n  after a power cut with" +
+                                            (image.story.empty() ? " nothing lost" : image.story));
   };
   ProbeEngines(std::move(image.files), world_->options().engines, shadow->engine(),
                {fail, [shadow] { return shadow->harmed(); }}, random);
@@ -139,9 +140,10 @@ void PowerCutProbe::TryImage(const Machine& machine, Choices& choices) {
     wrong = Judge(machine, recovery.store());
   }
   if (!wrong.has_value()) return;
-  world_->judge().Fail(kName, "n" + ToString(machine.node) + "/s" + ToString(machine.shard) + " " +
-                                  *wrong + "\n  after a power cut with" +
-                                  (image.story.empty() ? " nothing lost" : image.story));
+  world_->judge().Fail(kPowerCutName, "n" + ToString(machine.node) + "/s" +
+                                          ToString(machine.shard) + " " + *wrong +
+                                          "\n  after a power cut with" +
+                                          (image.story.empty() ? " nothing lost" : image.story));
 }
 
 std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntryStore& store) const {

@@ -23,6 +23,7 @@
 #include "core/paxoslog/entry_store.h"
 #include "sim/store/oracles/probe/crash_image.h"
 #include "sim/store/oracles/probe/probe_options.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/state_book.h"
 #include "sim/store/shards/world.h"
 
@@ -30,10 +31,12 @@ namespace paxosstore::sim {
 
 class DamageProbe;
 
+ORACLE_PROMISE(kPowerCutName, "power-cut recoverable",
+               "After a power cut at any moment, recovery finds all state that was known to be "
+               "durable, and no state that the node never had in memory.");
+
 class PowerCutProbe {
  public:
-  static constexpr char kName[] = "power-cut recoverable";
-
   // Attaches the probe to all disks of `world`, which must outlive it and must not have run yet.
   PowerCutProbe(World* world, const ProbeOptions& options);
   ~PowerCutProbe();

@@ -6,11 +6,19 @@
 #include <functional>
 #include <string>
 
+#include "sim/store/oracles/promise.h"
+
 namespace paxosstore::sim {
 
-inline constexpr char kEngineShadowName[] = "an engine returns what it was given";
-inline constexpr char kLogShadowName[] = "the log returns what it was given";
-inline constexpr char kElementsKeptName[] = "log and engine keep the elements";
+ORACLE_PROMISE(kEngineShadowName, "an engine returns what it was given",
+               "Every read of a storage engine returns the elements that were applied, also after "
+               "a restart. It fails only if the disk is damaged.");
+ORACLE_PROMISE(kLogShadowName, "the log returns what it was given",
+               "The log returns the states and entries that were written to it, also after a "
+               "restart, and lists its objects correctly.");
+ORACLE_PROMISE(kElementsKeptName, "log and engine keep the elements",
+               "An engine is never ahead of the durable log, and neither of them discards data "
+               "that the other still needs.");
 
 struct ShadowContext {
   // Reports a failure of the oracle with this name.

@@ -94,7 +94,7 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure& fail
 }
 
 std::vector<Case::Simplification> StoreCase::Preparations(const Failure& failure) const {
-  const bool at_the_probe = failure.oracle == PowerCutProbe::kName;
+  const bool at_the_probe = failure.oracle == kPowerCutName;
   std::vector<Simplification> all;
   if (!at_the_probe && failure.oracle != "storage recovers") return all;
   // A failure that needs the log to fill its segments takes fewer operations if they are small.

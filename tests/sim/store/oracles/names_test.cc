@@ -1,5 +1,3 @@
-#include "sim/store/oracles/names.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -9,6 +7,8 @@
 #include <set>
 #include <sstream>
 #include <string>
+
+#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
 namespace {

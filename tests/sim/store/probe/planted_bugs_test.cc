@@ -54,16 +54,15 @@ TEST_P(ProbedBugs, AreFoundWithoutACrash) {
   FAIL() << "not found in " << kSeeds << " seeds";
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    All, ProbedBugs,
-    testing::Values(ProbedBug{BugNamed("kTornTailAccepted"), PowerCutProbe::kName},
-                    ProbedBug{BugNamed("kSlotReusedAtOnce"), PowerCutProbe::kName},
-                    ProbedBug{BugNamed("kNameNotSynced"), PowerCutProbe::kName},
-                    // An assertion is quicker.
-                    ProbedBug{BugNamed("kStaleGroupAccepted"), "check"},
-                    ProbedBug{BugNamed("kGroupAttestsItself"), "check"},
-                    ProbedBug{BugNamed("kCleanerFreesEarly"), "check"}),
-    [](const auto& c) { return std::string(InfoOf(c.param.bug).name); });
+INSTANTIATE_TEST_SUITE_P(All, ProbedBugs,
+                         testing::Values(ProbedBug{BugNamed("kTornTailAccepted"), kPowerCutName},
+                                         ProbedBug{BugNamed("kSlotReusedAtOnce"), kPowerCutName},
+                                         ProbedBug{BugNamed("kNameNotSynced"), kPowerCutName},
+                                         // An assertion is quicker.
+                                         ProbedBug{BugNamed("kStaleGroupAccepted"), "check"},
+                                         ProbedBug{BugNamed("kGroupAttestsItself"), "check"},
+                                         ProbedBug{BugNamed("kCleanerFreesEarly"), "check"}),
+                         [](const auto& c) { return std::string(InfoOf(c.param.bug).name); });
 
 TEST(ProbedBugs, NoneIsFoundWhereThereIsNone) {
   for (uint64_t seed = 1; seed <= ShortOrNightly(1, 3); ++seed) {
@@ -79,10 +78,9 @@ TEST(ProbedBugs, ThoseOfEnginesAndOfDamageAreFoundWithoutAFault) {
   scenario.workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
   scenario.fault_time = Milliseconds(400);
   scenario.probe = {.engines_one_in = 1, .damage_one_in = 20};
-  for (const ProbedBug& planted :
-       {ProbedBug{BugNamed("kLsmBlockNotCompared"), DamageProbe::kName},
-        ProbedBug{BugNamed("kLogEndNotMissed"), DamageProbe::kName},
-        ProbedBug{BugNamed("kLsmNamesNotSynced"), PowerCutProbe::kName}}) {
+  for (const ProbedBug& planted : {ProbedBug{BugNamed("kLsmBlockNotCompared"), kDamageNoticedName},
+                                   ProbedBug{BugNamed("kLogEndNotMissed"), kDamageNoticedName},
+                                   ProbedBug{BugNamed("kLsmNamesNotSynced"), kPowerCutName}}) {
     ActivatePlantedBug(planted.bug);
     bool found = false;
     for (uint64_t seed = 1; seed <= 16 && !found; ++seed) {

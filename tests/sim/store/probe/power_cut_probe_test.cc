@@ -93,7 +93,7 @@ TEST_P(LyingLedgers, AreFoundAtTheNextSync) {
   GetParam().tell(world, world.watch().ledger().Of(options.objects[0]));
   world.RunFor(Milliseconds(100));
   ASSERT_TRUE(world.judge().failed());
-  EXPECT_EQ(world.judge().failure()->oracle, PowerCutProbe::kName);
+  EXPECT_EQ(world.judge().failure()->oracle, kPowerCutName);
   EXPECT_NE(world.judge().failure()->what.find(GetParam().said), std::string::npos)
       << world.judge().failure()->what;
 }
