@@ -24,6 +24,9 @@ class LruCache {
     return it->second->value;
   }
 
+  // Unlike Find, this does not count as a use of the value.
+  bool Contains(const Key& key) const { return index_.contains(key); }
+
   void Insert(const Key& key, std::shared_ptr<Value> value, uint64_t charge) {
     Erase(key);
     entries_.push_front({key, std::move(value), charge});

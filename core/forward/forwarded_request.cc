@@ -5,6 +5,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "core/forward/fetches.h"
 #include "core/replica/requests/change_watch.h"
 #include "core/runtime/backoff.h"
@@ -30,6 +31,7 @@ Duration ForwardedRequest::Timeout(Duration usual, Duration timeout) const {
   const size_t round = std::min((position - 1) / replicas, kDoublingsMax);
   ExponentialBackoff backoff{usual, timeout / static_cast<int64_t>(replicas + 1),
                              /*factor=*/had_setback ? 2 : 8};
+  SOMETIMES_IF(had_setback && round > 0, kTimeoutGrewSlowlyAfterRefusal);
   if (PLANTED_BUG(kPatienceGrowsForEver) && round > 0) backoff.most = Seconds(86'400);
   const Duration held = query.newer_than.has_value() ? ChangeWatch::kMost : Duration();
   return backoff.At(round) + held;

@@ -9,6 +9,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "core/forward/stop_notices.h"
 #include "core/runtime/backoff.h"
 
@@ -377,9 +378,12 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       forwarded.in_doubt.reset(attempt);
       if (result.for_good && !forwarded.MayHaveActed()) return End(number, result);
       // The other replicas would refuse it too, so only an earlier attempt can still succeed.
+      SOMETIMES_IF(result.for_good && newest, kFinalRefusalWithAttemptInDoubt);
       if (result.for_good && newest) return AwaitLateAnswer(number, result.reason);
-      if (newest && !reply.ticket.has_value())
+      if (newest && !reply.ticket.has_value()) {
+        SOMETIMES(kRefusalCountedAsFailure);
         detector_.OnFailure(from, forwarded.service(), forwarded.asked_at, context_.clock->Now());
+      }
       break;
   }
   if (!newest) return;  // a later attempt has been sent already

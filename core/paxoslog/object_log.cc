@@ -187,6 +187,7 @@ void ObjectLog::Resend(Effects& fx) {
     return pending_.view(i).promised > attempt_->ballot;
   };
   if (group_->Where(is_outranked).any()) {
+    SOMETIMES(kResendMetHigherPromise);
     DECISION(CurrentObject(), "gives up ballot {}: nodes {} have promised a higher one",
              attempt_->ballot, group_->NodesIn(group_->Where(is_outranked)));
     attempt_->preempted = fx.preempted = true;
@@ -257,7 +258,9 @@ void ObjectLog::MergePending(NodeId from, const PaxosMessage& message, Effects& 
   // The sender omits its accepted value if it believes that this replica has it, but eviction may
   // have discarded that copy. An accept request in the same message carries its own value, so it is
   // processed anyway.
-  if (!pending_.MergeState(index, message.state) && !message.accept_request.has_value()) {
+  const bool merged = pending_.MergeState(index, message.state);
+  SOMETIMES_IF(!merged && message.accept_request.has_value(), kAcceptRequestWithUnknownState);
+  if (!merged && !message.accept_request.has_value()) {
     Send(from, MakeMessage(index), fx);  // our view of it tells what we lack
     return;
   }
@@ -432,6 +435,8 @@ void ObjectLog::Learn(EntryId entry, ValuePtr value, Ballot ballot, Effects& fx)
   const bool in_this_life = value->id.incarnation == group_->incarnation;
   fast_right_ = value->id.proposer == group_->SelfId() && !recovering_ && !value->skips() &&
                 RULE(in_this_life && remembers_it, kOwnerOfEarlierLife);
+  SOMETIMES_IF(recovering_ && value->id.proposer == group_->SelfId(),
+               kOwnValueLearntWhileRecovering);
   if (PLANTED_BUG(kOwnerByBallot)) fast_right_ = ballot.replica == group_->SelfId();
   DECISION(CurrentObject(),
            "learns that entry {} is value {}, at ballot {} (its own attempt: {}, may skip the next "

@@ -138,8 +138,10 @@ absl::Status Cleaner::CopySome(uint64_t step) {
 // at once, since it is rare.
 absl::Status Cleaner::CopyByObject() {
   SOMETIMES(kCleanerMended);
+  SOMETIMES_IF(!mend_, kCleanedDamageBeforeJoining);
   const SegmentNumber segment = log_->segments().front().number;
   DECISION(kWholeNode, "cleans the damaged log segment {} object by object", segment);
+  const auto is_in_segment = [&](const KeptEntry& kept) { return kept.at.segment == segment; };
   for (uint64_t i = 0; i < directory_->size(); ++i) {
     Directory::Object& object = directory_->object(i);
     directory_->ReleaseIn(object, segment);
@@ -148,6 +150,8 @@ absl::Status Cleaner::CopyByObject() {
     if (absl::IsDataLoss(copied) && mend_) {
       mend_(object);
       // Memory may have had a newer entry. Then the damaged one has just become one that is kept.
+      SOMETIMES_IF(std::ranges::any_of(directory_->kept(object).list(), is_in_segment),
+                   kCleanerReleasedDamagedEntry);
       directory_->ReleaseIn(object, segment);
     } else if (!copied.ok()) {
       return copied;

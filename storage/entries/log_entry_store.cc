@@ -122,6 +122,7 @@ void LogEntryStore::WriteMemory(Done durable) {
   memory_.number = memory_.number.Next();
   // Until the log has started, its last records may be only in the page cache.
   if (opened_) memory_.log_end.upto = log_.durable_content();
+  SOMETIMES_IF(!opened_ && memory_.log_end.upto < log_.durable_content(), kUnsyncedLogEndNotNamed);
   auto written = [this, number = memory_.number,
                   durable = std::move(durable)](absl::Status status) mutable {
     if (status.ok()) log_.NameMemory(number);
@@ -246,6 +247,7 @@ void LogEntryStore::EmptyQuarantine(const std::vector<std::string>& files) {
 // The host goes on to announce it, and after a crash it is to remember that it has to.
 bool LogEntryStore::Forget(std::string_view name) {
   if (!repair_) {
+    SOMETIMES(kForgettingRefused);
     log_.Fail(absl::DataLossError("object " + std::string(name) + " is damaged"));
     return false;
   }
@@ -263,8 +265,9 @@ bool LogEntryStore::Forget(std::string_view name) {
 // its slot's default object.
 void LogEntryStore::RecordForgotten() {
   for (uint64_t i = 0; i < directory_->size(); ++i) {
-    if (!directory_->object(i).state().written())
-      Restate(directory_->object(i), Forgotten(), Done());
+    if (directory_->object(i).state().written()) continue;
+    SOMETIMES(kForgottenObjectRecorded);
+    Restate(directory_->object(i), Forgotten(), Done());
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "storage/damaged_object.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/table_cursor.h"
@@ -70,7 +71,9 @@ absl::Status WriteMetaAgain(Core* core, BatchWriter* writer, const Loss& loss) {
     std::optional<std::string> object = ObjectOfKey(records->key());
     if (!object.has_value() || records->key() != MetaKey(*object)) continue;
     // A deletion that can be read now may still be the record that the merge failed to read.
-    if (core->objects.FindEvenDropped(*object) == nullptr) again.push_back(*std::move(object));
+    if (core->objects.FindEvenDropped(*object) != nullptr) continue;
+    SOMETIMES_IF(records->record().deleted, kUnreadDeletionRewritten);
+    again.push_back(*std::move(object));
   }
   DECISION(kWholeNode, "rewrites the meta records of {}: table {} is damaged", again,
            loss.table.number);

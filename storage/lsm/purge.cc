@@ -6,6 +6,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 
 namespace paxosstore::storage::lsm {
 
@@ -38,6 +39,7 @@ bool Purge::KeepsMeta(std::string_view key, const RecordView& record, size_t pre
   const DirectoryEntry* state = core_->objects.FindEvenDropped(object_);
   // An object whose meta record was unreadable when the engine was opened has been dropped, so that
   // record is deleted too.
+  SOMETIMES_IF(!is_range && state == nullptr && !core_->unread.empty(), kUnreadMetaRecordDeleted);
   if (!is_range) return state != nullptr || core_->unread.empty();
   if (state == nullptr) return false;
   const std::optional<std::pair<BatchSeq, uint32_t>> range = ParseRangeKey(key);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::storage::lsm {
@@ -19,7 +20,11 @@ absl::StatusOr<std::shared_ptr<const Block>> TableCache::ReadBlock(const TableRe
                                                                    size_t i) {
   // A gap is a damaged range that may span several blocks. The cache may still hold the first of
   // them, and returning that block would hide the loss of the others.
-  if (reader.block(i).gap) return reader.ReadBlock(i);
+  if (reader.block(i).gap) {
+    SOMETIMES_IF(blocks_.Contains({reader.info().number, reader.block(i).offset}),
+                 kGapBeganWithCachedBlock);
+    return reader.ReadBlock(i);
+  }
   const std::pair<FileNumber, uint64_t> key(reader.info().number, reader.block(i).offset);
   std::shared_ptr<const Block> block = blocks_.Find(key);
   if (block != nullptr) return block;

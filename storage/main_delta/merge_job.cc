@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::storage::main_delta {
@@ -39,6 +40,8 @@ void MergeJob::Plan(const MainPartPtr& main) {
     // If a run is rewritten only to empty its file, its small neighbours are left alone. Rewriting
     // them would make garbage in another file, which might have to be emptied in turn, without end.
     rewrite[i] = touched[i] || (small && beside) || store_->Emptying(runs[i]->place().file);
+    SOMETIMES_IF(small && !rewrite[i] && i > 0 && store_->Emptying(runs[i - 1]->place().file),
+                 kSmallRunLeftBesideMovedRun);
     if (rewrite[i] && !main->IsHidden(i, view_.layers())) bytes_max_ += runs[i]->place().bytes();
   }
   for (size_t i = 0; i < count; ++i) {

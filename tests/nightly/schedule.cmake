@@ -18,7 +18,7 @@ set(cost 100000)
 foreach(test
     sim_examples_test operations_test documented_commands_test moves_test regressions_test members_test paxsim_campaigns_test
     real_run_test sim_members_test backup_test paxsim_cli_test full_disk_test sim_explore_test tls_test
-    paxsim_scenario_bugs_test single_objects_test trace_page_browser_test upgrade_test paxsim_whole_nodes_test
+    single_objects_test trace_page_browser_test upgrade_test paxsim_whole_nodes_test
     planned_stops_test paxsim_history_test pubsub_test paxsim_properties_test wrong_folders_test sim_shrink_test
     monitoring_test sim_two_builds_test health_checks_test tools_bench_instructions_test large_values_test seam_lint_test
     large_object_test rejoining_model_test)

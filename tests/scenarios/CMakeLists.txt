@@ -6,6 +6,6 @@ paxosstore_test(scenarios_test
 # What once failed passes, and still gets to where it failed.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME regressions_test
-  COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/regressions_test.py" $<TARGET_FILE:paxsim>
+  COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/regressions_test.py" $<TARGET_FILE:paxsim> --jobs 1
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-set_tests_properties(regressions_test PROPERTIES LABELS "scenario;scenarios" TIMEOUT ${SECONDS_300})
+set_tests_properties(regressions_test PROPERTIES LABELS "scenario;scenarios" TIMEOUT ${SECONDS_600})

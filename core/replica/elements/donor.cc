@@ -68,6 +68,7 @@ void Donor::Give(Object& object, const ElementsQuery& query, ElementsReply* repl
   if (!all && AddPiece(object, query, reply)) return;
   if (entries.empty() || entries.back().entry < query.at_least) return;
   SOMETIMES(kGaveEntries);
+  SOMETIMES_IF(!all, kGaveSomeEntries);
   reply->entries = std::move(entries);
 }
 
@@ -82,6 +83,7 @@ bool Donor::AddPiece(Object& object, const ElementsQuery& query, ElementsReply* 
   reply->image = !known;
   if (query.since != EntryId()) {
     SOMETIMES_IF(known, kGaveChanges);
+    SOMETIMES_IF(known && query.since == object.log().chosen(), kGaveEmptyChanges);
   } else {
     SOMETIMES(kGaveImage);
   }

@@ -84,6 +84,7 @@ void MovedSlotCleaner::DropElements() {
   for (const std::string& name : names) {
     if (core_->seam.observer != nullptr) core_->seam.observer->OnLeftoverRemoved(name);
     if (engine.Applied(name) == EntryId() && engine.ImportProgress(name).empty()) continue;
+    SOMETIMES_IF(!core_->seam.store->SummaryOf(name).has_value(), kElementsWithoutRecordDropped);
     if (core_->seam.observer != nullptr) core_->seam.observer->OnElementsDropped(name);
     if (absl::Status status = engine.Drop(name); !status.ok())
       return core_->Fail(std::move(status));

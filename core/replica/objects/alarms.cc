@@ -56,8 +56,10 @@ void Alarms::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
     const bool has_new_rival =
         HighestPromise(object.log()) > awaited && !PLANTED_BUG(kNewRivalNotAwaited);
     if (has_new_rival && TimeForWinner(core_->options, members_->health.RoundTrip(
-                                                           object.log().group())) > Duration())
+                                                           object.log().group())) > Duration()) {
+      SOMETIMES(kNewRivalAwaited);
       return BackOff(object, set);
+    }
     OnAlarm(object);
   };
   const Duration wait = TimeFor(object, set);
@@ -130,8 +132,10 @@ bool Alarms::RivalIsSilent(const Object& object, const ProtocolStep::SetAlarm& s
   if (set.alarm != Alarm::kRetry)
     return members_->health.IsSilent(log.pending().actual().accepted.replica);
   const std::optional<ReplicaIndex> rival = RivalOf(log);
-  return rival.has_value() && object.protocol.conflicts() <= 1 &&
-         members_->health.Silent(log.group())[*rival] && !PLANTED_BUG(kDeafRivalAwaited);
+  const bool is_silent = rival.has_value() && object.protocol.conflicts() <= 1 &&
+                         members_->health.Silent(log.group())[*rival];
+  SOMETIMES_IF(is_silent, kSilentRivalNotAwaited);
+  return is_silent && !PLANTED_BUG(kDeafRivalAwaited);
 }
 
 Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set) const {

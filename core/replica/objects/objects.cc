@@ -127,6 +127,7 @@ void Objects::EndTurn() {
   resident_.Shrink(objects_max, object_bytes_max, [this](Object& object) {
     if (core_->failed || forms.SaveInRow(object)) return;
     DECISION(object.name, "evicts the object from memory at entry {}", object.log().chosen());
+    SOMETIMES_IF(IsLinked<NoticeTag>(object), kNoticeSentOnEviction);
     // A replica that has lost its disk learns of a new object only from this notice.
     notices_.Send(object);
     if (!object.log().needs_mark()) return;

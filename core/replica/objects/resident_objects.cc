@@ -73,6 +73,7 @@ void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
     // the claim, and this replica would keep writing ahead of the claimant.
     if (object.host.used || !object.Idle() || object.IsClaimed()) {
       SOMETIMES(kSecondChance);
+      SOMETIMES_IF(!object.host.used && object.Idle(), kClaimPreventedEviction);
       object.host.used = false;
       by_recency_.push_front(object);
       continue;

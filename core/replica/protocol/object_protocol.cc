@@ -440,6 +440,7 @@ Wait ObjectProtocol::ForAnswer() const {
 // distance. It also covers the time to write a large value. The wait ends when the entry is chosen.
 Wait ObjectProtocol::Backoff() const {
   if (conflicts_ > 2) SOMETIMES(kBackoffGrew);
+  SOMETIMES_IF(conflicts_ > 5, kBackoffGrewFar);
   const bool is_far = TRIGGER(conflicts_ > 0 && resends_ > 0, kBackoffIgnoresDistance);
   const Duration round_trips = is_far ? ResendDelay(*pace_, resends_) : Duration();
   const Duration writing =

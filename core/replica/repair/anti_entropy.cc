@@ -75,6 +75,7 @@ void AntiEntropy::Start() {
 void AntiEntropy::SettleAlone() {
   const Instant begun = core_->Now();
   const Page page = ReadPage(cursor_, core_->options.Capped(kReadAtOnce));
+  SOMETIMES_IF(!page.behind.empty() || !page.pending.empty(), kSettledAlone);
   for (const std::string& name : page.behind) {
     Object* object = objects_->Get(name);
     if (object == nullptr || elements_->applier.BringUp(*object) == Applier::Level::kFailed) return;

@@ -161,6 +161,7 @@ void Collector::OnChosen(Object& object) {
     // tombstones at once. Competing proposals for every tombstone would keep the disks busy and
     // starve the clients.
     const bool has_won = object.log().chosen_value()->id.proposer == core_->seam.self;
+    SOMETIMES_IF(!has_won, kTombstonesLeftToWinner);
     Schedule(plan->first, has_won ? Duration() : LifetimeIn(plan->first));
   } else {
     removable_[object.name] = object.log().chosen();

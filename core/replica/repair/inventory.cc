@@ -118,7 +118,9 @@ void Inventory::BeginPage(const ListReply& reply) {
   // Most names in a later peer's list were in an earlier peer's too, and need not be loaded again.
   for (const std::string& name : reply.objects) {
     const auto stored = core_->seam.store->SummaryOf(name);
-    if (stored.has_value() && (!stored->recovering || can_wait)) round_->open.erase(name);
+    if (!stored.has_value() || (stored->recovering && !can_wait)) continue;
+    SOMETIMES_IF(can_wait && members_->groups.all().size() > 1, kNewKeySkippedAmongGroups);
+    round_->open.erase(name);
   }
   if (!reply.objects.empty()) cursor = reply.objects.back();
   cursor = std::max(cursor, reply.upto);

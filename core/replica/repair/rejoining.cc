@@ -369,6 +369,7 @@ void Rejoining::Follow(NodeId from, Generation generation) {
 bool Rejoining::ComesBeforeBootstrap(const Message& message) const {
   const bool bootstrapping = members_->generations.bootstrapping();
   if (members_->generations->blank == 0 && !bootstrapping) return false;
+  SOMETIMES_IF(!message.excluded.empty(), kExclusionIgnoredBeforeBootstrap);
   if (!message.excluded.empty()) return true;
   const bool may_be_new =
       bootstrapping || (attempt_ != nullptr && MayBootstrap() && !attempt_->is_known_as_old);
@@ -380,6 +381,7 @@ bool Rejoining::ComesBeforeBootstrap(const Message& message) const {
   const auto* const reply = std::get_if<VersionDigestReply>(&message.body);
   const bool calls_for_repair =
       (digest != nullptr && !digest->items.empty()) || (reply != nullptr && reply->differ > 0);
+  SOMETIMES_IF(may_be_new && calls_for_repair, kDifferencesIgnoredBeforeBootstrap);
   return may_be_new && (may_carry_entry || calls_for_repair) &&
          !PLANTED_BUG(kLearnsBeforeBootstrap);
 }

@@ -6,6 +6,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "core/replica/objects/backoff.h"
 #include "core/runtime/backoff.h"
 
@@ -62,6 +63,7 @@ void Fairness::PassOver(Object& object) {
   const Duration first =
       own->pause == Duration() ? now - own->at + core_->options.backoff : own->pause;
   own->pause = ExponentialBackoff{first, PauseMax()}.After(own->pause);
+  SOMETIMES_IF(own->pause > core_->options.resend_after * 2, kClaimOutlastedResends);
   own->claim_at = now + own->pause * 3;
   ++core_->stats.claims;
   DECISION(object.name, "claims the next entry for {}: it has waited since entry {}", own->pause,
@@ -102,8 +104,11 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
     DECISION(name, "ends the pause that it had granted");
     // This replica could not use its own claim while it yielded, so it may repeat it at once.
     // Otherwise a replica whose claims keep coinciding with older ones would starve.
-    if (has_yielded && claimed->requests.contention->own.has_value())
-      claimed->requests.contention->own->claim_at = until;
+    std::optional<Contention::Own>& own = claimed->requests.contention->own;
+    if (has_yielded && own.has_value()) {
+      SOMETIMES_IF(own->claim_at > until, kClaimRepeatedAfterYielding);
+      own->claim_at = until;
+    }
     core_->scheduler->Reschedule(*claimed);
   }));
 }

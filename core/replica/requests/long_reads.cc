@@ -91,6 +91,7 @@ void LongReads::Start(const Object& object, OpPtr op) {
 
 void LongReads::RefuseAll(const std::string& reason) {
   for (const auto& read : std::exchange(reads_, {})) {
+    SOMETIMES(kLongReadGivenUp);
     read->GiveUp();
     queue_->Refuse(std::move(read->op), Outcome::kRefused, reason);
   }

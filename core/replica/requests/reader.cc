@@ -143,7 +143,10 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // log entry, even if another replica deletes the expired key first. That needless entry would
       // abort the transactions that watch the key.
       Request& request = (*op)->request;
-      if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) request.id = {};
+      if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) {
+        SOMETIMES_IF(request.id.client != ClientId(0), kReadDroppedItsId);
+        request.id = {};
+      }
       object.ForgetDecoded();
       put_back(op);
       return true;

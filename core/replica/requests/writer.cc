@@ -338,6 +338,8 @@ bool Writer::Settle(Object& object) {
 bool Writer::Won(Object& object, const Batch& batch) {
   if (object.log().chosen_value()->id == batch.id) {
     object.decoded.entry = object.log().chosen();
+    SOMETIMES_IF(object.engine.has_data && !HasElements(object.log().chosen_value()),
+                 kWinnerForgotDeletedElements);
     // The chosen entry now contains the changes.
     Evaluator::ForgetChanges(object);
     return true;

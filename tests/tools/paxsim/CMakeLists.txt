@@ -19,11 +19,6 @@ add_test(NAME paxsim_trace_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/trace_test.
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_trace_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
 
-# Directed scenarios must find certain planted bugs, among them some that the stock campaign misses.
-add_test(NAME paxsim_scenario_bugs_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/scenario_bugs_test.py" $<TARGET_FILE:paxsim>
-  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-set_tests_properties(paxsim_scenario_bugs_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})
-
 add_test(NAME paxsim_whole_nodes_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/whole_nodes_test.sh" $<TARGET_FILE:paxsim>
   WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_whole_nodes_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_600})

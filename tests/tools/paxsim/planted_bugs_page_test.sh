@@ -11,6 +11,8 @@ def words(*patterns):
     paths = [path for pattern in patterns for path in pathlib.Path("tests").rglob(pattern)]
     return {word for path in paths for word in re.findall(r"\w+", path.read_text())}
 tests, planted = words("CMakeLists.txt"), words("*.cc", "*.h", "*.sh", "*.py")
+for path in pathlib.Path("scenarios/regressions").iterdir():
+    planted.update(re.findall(r"Kept for: planted bug (\w+)", path.read_text()))
 table = json.load(open("sim/store/run/bugs/table.json"))
 wrong = []
 for name in re.findall(r"(?m)^PAXOSSTORE_BUG\(k(\w+)", open("core/base/planted_bugs.def").read()):
