@@ -16,6 +16,9 @@ using settings::FieldWriter;
 template <typename Io>
 void BindScenario(const Io& io, sim::Scenario* scenario);
 
+// Reports an error unless `scenario` has the level and the declarations that its faults need.
+void CheckScenarioSuitsFaults(const FieldReader& in, const sim::Scenario& scenario);
+
 // Reports an error for each part of `scenario`, which was read from `in`, that can have no effect.
 void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario);
 
@@ -35,7 +38,7 @@ template <typename Io>
 void BindStorageLimits(const Io& io, sim::WorldOptions* world);
 template <typename Io>
 void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec);
-// Binds the fields `level` and `node`, and checks that the scenario's faults suit its level.
+// Binds the fields `level` and `node`.
 template <typename Io>
 void BindLevel(const Io& io, sim::Scenario* scenario);
 template <typename Io>

@@ -8,93 +8,14 @@
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/nodes/mistakes/mistakes.h"
 #include "sim/store/nodes/operator/procedures.h"
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/store_purposes.h"
 
 namespace paxosstore::scenarios {
 namespace {
 
-using sim::FaultKind;
-
-// The kind of content that an event's field holds.
-enum class ArgumentShape : uint8_t {
-  kNode,
-  kNodes,
-  kNothing,
-  kLinks,
-  kLength,
-  kPartsPerMillion,
-  kMillis,
-  kCount,
-  kNumber,
-  kLink,
-  kSlowDisk,
-  kChange,
-  kAction,
-};
-
-struct EventRow {
-  const char* field;
-  FaultKind kind;
-  ArgumentShape shape;
-};
-
-constexpr EventRow kRows[] = {
-    {"crash", sim::faults::kCrash, ArgumentShape::kNode},
-    {"crash_after_send", sim::faults::kCrashAfterSend, ArgumentShape::kNode},
-    {"crash_after_sync", sim::faults::kCrashAfterSync, ArgumentShape::kNode},
-    {"kill_process", sim::faults::kKillProcess, ArgumentShape::kNode},
-    {"stop_process", sim::faults::kStopProcess, ArgumentShape::kNode},
-    {"start", sim::faults::kRestart, ArgumentShape::kNode},
-    {"pause", sim::faults::kPause, ArgumentShape::kNode},
-    {"resume", sim::faults::kResume, ArgumentShape::kNode},
-    {"isolate", sim::faults::kIsolate, ArgumentShape::kNode},
-    {"partition", sim::faults::kPartition, ArgumentShape::kNodes},
-    {"block_one_way", sim::faults::kBlockOneWay, ArgumentShape::kNodes},
-    {"unblock", sim::faults::kUnblock, ArgumentShape::kNothing},
-    {"links", sim::faults::kLinks, ArgumentShape::kLinks},
-    {"clock_drift", sim::faults::kDrift, ArgumentShape::kPartsPerMillion},
-    {"clock_jump", sim::faults::kJumpWall, ArgumentShape::kMillis},
-    {"stall_disk", sim::faults::kStallDisk, ArgumentShape::kLength},
-    {"slow_disk", sim::faults::kSlowDisk, ArgumentShape::kSlowDisk},
-    {"sync_error", sim::faults::kSyncError, ArgumentShape::kNode},
-    {"crash_before_sync", sim::faults::kCrashBeforeSync, ArgumentShape::kNode},
-    {"crash_during_start", sim::faults::kCrashDuringStart, ArgumentShape::kLength},
-    {"crash_zone", sim::faults::kCrashZone, ArgumentShape::kNodes},
-    {"ring", sim::faults::kRing, ArgumentShape::kNumber},
-    {"cut_link", sim::faults::kCutLink, ArgumentShape::kLink},
-    {"restore_link", sim::faults::kRestoreLink, ArgumentShape::kLink},
-    {"slow_link", sim::faults::kSlowLink, ArgumentShape::kLink},
-    {"bandwidth", sim::faults::kBandwidth, ArgumentShape::kCount},
-    {"corrupt_frames", sim::faults::kCorruptFrames, ArgumentShape::kNumber},
-    {"reset_connections", sim::faults::kResetConnections, ArgumentShape::kNode},
-    {"read_errors", sim::faults::kReadErrors, ArgumentShape::kCount},
-    {"misreads", sim::faults::kMisreads, ArgumentShape::kCount},
-    {"full_disk", sim::faults::kFullDisk, ArgumentShape::kNode},
-    {"free_disk", sim::faults::kFreeDisk, ArgumentShape::kNode},
-    {"bit_rot", sim::faults::kBitRot, ArgumentShape::kCount},
-    {"lost_write", sim::faults::kLostWrite, ArgumentShape::kCount},
-    {"misdirected_write", sim::faults::kMisdirectedWrite, ArgumentShape::kCount},
-    {"lost_tail", sim::faults::kLostTail, ArgumentShape::kCount},
-    {"lying_sync", sim::faults::kLyingSync, ArgumentShape::kCount},
-    {"snapshot_disk", sim::faults::kSnapshotDisk, ArgumentShape::kNode},
-    {"roll_back_disk", sim::faults::kRollBackDisk, ArgumentShape::kNode},
-    {"wipe_disk", sim::faults::kWipeDisk, ArgumentShape::kNode},
-    {"lose_file", sim::faults::kLoseFile, ArgumentShape::kCount},
-    {"old_file", sim::faults::kOldFile, ArgumentShape::kCount},
-    {"exchange_build", sim::faults::kExchangeBuild, ArgumentShape::kNode},
-    {"add_member", sim::faults::kAddMember, ArgumentShape::kNode},
-    {"remove_member", sim::faults::kRemoveMember, ArgumentShape::kNode},
-    {"move_slots", sim::faults::kMoveSlots, ArgumentShape::kChange},
-    {"ask_change", sim::faults::kAskChange, ArgumentShape::kChange},
-    {"block_link", sim::faults::kBlockLink, ArgumentShape::kLink},
-    {"bad_link", sim::faults::kBadLink, ArgumentShape::kLink},
-    {"replace_machine", sim::faults::kReplaceMachine, ArgumentShape::kNode},
-    {"return_old_machine", sim::faults::kReturnOldMachine, ArgumentShape::kNode},
-    {"cut_clients", sim::faults::kCutClients, ArgumentShape::kCount},
-    {"procedure", sim::faults::kProcedure, ArgumentShape::kAction},
-    {"mistake", sim::faults::kMistake, ArgumentShape::kAction},
-};
+using sim::FaultArgument;
+using sim::FaultKindRow;
 
 template <typename Io>
 void BindNode(const Io& io, const char* field, uint32_t nodes, sim::Fault* fault) {
@@ -165,41 +86,41 @@ void BindAction(const Io& io, uint32_t nodes, sim::Fault* fault) {
 }
 
 template <typename Io>
-void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fault) {
+void BindArgument(const Io& io, const FaultKindRow& row, uint32_t nodes, sim::Fault* fault) {
   bool yes = true;
-  switch (row.shape) {
-    case ArgumentShape::kNode:
+  switch (row.argument) {
+    case FaultArgument::kNode:
       return BindNode(io, row.field, nodes, fault);
-    case ArgumentShape::kNodes:
+    case FaultArgument::kNodes:
       return io.Sub(row.field, true,
                     [&](const Io& sub) { BindNodes(sub, "node", nodes, &fault->nodes); });
-    case ArgumentShape::kNothing:
+    case FaultArgument::kNothing:
       return io.Flag(row.field, &yes);
-    case ArgumentShape::kLinks:
+    case FaultArgument::kNetwork:
       return io.Sub(row.field, true, [&](const Io& sub) { BindLinks(sub, &fault->links); });
-    case ArgumentShape::kLength:
+    case FaultArgument::kLength:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
         sub.Time("length", &fault->length);
       });
-    case ArgumentShape::kPartsPerMillion:
-    case ArgumentShape::kMillis:
+    case FaultArgument::kPartsPerMillion:
+    case FaultArgument::kMillis:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
-        sub.Signed(row.shape == ArgumentShape::kMillis ? "ms" : "ppm", &fault->amount);
-        sub.Check(row.shape == ArgumentShape::kMillis || fault->amount > -1'000'000, "ppm",
+        sub.Signed(row.argument == FaultArgument::kMillis ? "ms" : "ppm", &fault->amount);
+        sub.Check(row.argument == FaultArgument::kMillis || fault->amount > -1'000'000, "ppm",
                   "must not stop the clock");
       });
-    case ArgumentShape::kCount:
+    case FaultArgument::kCount:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
         sub.Signed("count", &fault->amount);
         sub.Require("count");
         sub.Check(fault->amount >= 0, "count", "is negative");
       });
-    case ArgumentShape::kNumber:
+    case FaultArgument::kNumber:
       return BindAmount(io, row.field, fault);
-    case ArgumentShape::kLink:
+    case FaultArgument::kLink:
       return io.Sub(row.field, true, [&](const Io& sub) {
         BindNode(sub, "node", nodes, fault);
         BindNodes(sub, "to", nodes, &fault->nodes);
@@ -207,29 +128,26 @@ void BindShape(const Io& io, const EventRow& row, uint32_t nodes, sim::Fault* fa
         sub.Sub("network", row.kind == sim::faults::kBadLink,
                 [&](const Io& in) { BindLinks(in, &fault->links); });
       });
-    case ArgumentShape::kSlowDisk:
+    case FaultArgument::kDiskSpeed:
       return io.Sub(row.field, true, [&](const Io& sub) { BindSlowDisk(sub, nodes, fault); });
-    case ArgumentShape::kChange:
+    case FaultArgument::kChange:
       return io.Sub(row.field, true, [&](const Io& sub) { BindChange(sub, nodes, fault); });
-    case ArgumentShape::kAction:
+    case FaultArgument::kAction:
       return io.Sub(row.field, true, [&](const Io& sub) { BindAction(sub, nodes, fault); });
   }
 }
 
 // Returns the row that describes an event: when reading, by the field that is set; when writing, by
 // the kind of the fault.
-const EventRow* FindRow(const FieldReader& io, const sim::Fault&) {
-  for (const EventRow& row : kRows) {
+const FaultKindRow* FindRow(const FieldReader& io, const sim::Fault&) {
+  for (const FaultKindRow& row : sim::FaultKindRows()) {
     if (io.Has(row.field)) return &row;
   }
   return nullptr;
 }
 
-const EventRow* FindRow(const FieldWriter&, const sim::Fault& fault) {
-  for (const EventRow& row : kRows) {
-    if (row.kind == fault.kind) return &row;
-  }
-  return nullptr;
+const FaultKindRow* FindRow(const FieldWriter&, const sim::Fault& fault) {
+  return &sim::RowOfKind(fault.kind);
 }
 
 std::string TextOf(const model::Command& command) {
@@ -357,11 +275,11 @@ void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault) {
   io.Require("at");
   io.At("at", &fault->at);
   io.Sub("when", fault->when.on(), [&](const Io& sub) { BindCondition(sub, nodes, &fault->when); });
-  const EventRow* row = FindRow(io, *fault);
+  const FaultKindRow* row = FindRow(io, *fault);
   io.Check(row != nullptr, "what happens", "is missing");
   if (row == nullptr) return;
   fault->kind = row->kind;
-  BindShape(io, *row, nodes, fault);
+  BindArgument(io, *row, nodes, fault);
   if (Io::kReads || fault->lasts.ns > 0) io.Time("lasts", &fault->lasts);
   io.Check(fault->lasts.ns == 0 || sim::CanLast(fault->kind), "lasts",
            "is not possible for this kind of event");

@@ -1,9 +1,10 @@
-// Binds the families of random faults.
+// Binds the families of random faults, and checks that a scenario suits its faults.
 #include <string>
 #include <vector>
 
 #include "scenarios/bind.h"
 #include "scenarios/chance.h"
+#include "sim/store/run/faults/fault_table.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -35,110 +36,82 @@ void BindRate(const Io& io, uint32_t nodes, sim::FaultRate* rate) {
   io.Check(rate->length_min <= rate->length_max, "length_max", "is less than length_min");
 }
 
-// Binds a fault family whose only setting is its rate.
-template <typename Io>
-void BindFamily(const Io& io, uint32_t nodes, const char* field, sim::FaultRate* rate) {
-  io.Sub(field, rate->on(), [&](const Io& sub) { BindRate(sub, nodes, rate); });
-}
-
-// Binds a fault family that has other settings besides its rate.
-template <typename Io, typename Bind>
-void BindFamily(const Io& io, uint32_t nodes, const char* field, sim::FaultRate* rate, Bind bind) {
-  io.Sub(field, rate->on(), [&](const Io& sub) {
-    if (Io::kReads && sub.Has("rate")) {
-      sub.Sub("rate", true, [&](const Io& in) { BindRate(in, nodes, rate); });
-      for (const char* name : {"every", "length_min", "length_max", "from", "until", "node"})
-        sub.Check(!sub.Has(name), name, "cannot be combined with the older form `rate { ... }`");
-    } else {
-      BindRate(sub, nodes, rate);
-    }
-    bind(sub);
-  });
+template <typename Io, typename Value>
+void BindSetting(const Io& io, const sim::FaultSetting& setting, Value* value) {
+  if constexpr (std::is_same_v<Value, sim::Ratio>) {
+    BindChance(io, setting.field, value);
+  } else if constexpr (std::is_same_v<Value, Duration>) {
+    io.Time(setting.field, value);
+  } else if constexpr (std::is_same_v<Value, int64_t>) {
+    sim::Ratio share{static_cast<uint64_t>(*value), 1'000'000};
+    BindChance(io, setting.field, &share);
+    const uint64_t ppm = share.numerator * 1'000'000 / share.denominator;
+    io.Check(ppm <= setting.most, setting.field,
+             "is more than " + std::to_string(setting.most / 10'000) + "%");
+    *value = static_cast<int64_t>(ppm);
+  } else {
+    io.Number(setting.field, 1, setting.most, value);
+  }
 }
 
 template <typename Io>
-void BindClocks(const Io& io, sim::FaultSpec* spec) {
-  sim::Ratio drift{static_cast<uint64_t>(spec->drift_max_ppm), 1'000'000};
-  BindChance(io, "drift_max", &drift);
-  spec->drift_max_ppm = static_cast<int64_t>(drift.numerator * 1'000'000 / drift.denominator);
-  io.Check(spec->drift_max_ppm <= 500'000, "drift_max", "is more than 50%");
-  io.Time("jump_max", &spec->jump_max);
-}
-
-template <typename Io>
-void BindLinkFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
-  BindFamily(io, nodes, "one_way_links", &spec->one_way_links);
-  BindFamily(io, nodes, "rings", &spec->rings);
-  BindFamily(io, nodes, "flapping", &spec->flapping,
-             [spec](const Io& in) { in.Time("flap_max", &spec->flap_max); });
-  BindFamily(io, nodes, "slow_links", &spec->slow_links,
-             [spec](const Io& in) { in.Time("latency_max", &spec->slow_link_max); });
-  BindFamily(io, nodes, "bandwidth", &spec->bandwidth, [spec](const Io& in) {
-    in.Number("bytes_per_second_min", 1, 1'000'000'000, &spec->bandwidth_min);
-  });
-  BindFamily(io, nodes, "corruption", &spec->corruption,
-             [spec](const Io& in) { BindChance(in, "frames_max", &spec->corrupt_max); });
-  BindFamily(io, nodes, "connection_resets", &spec->connection_resets);
-}
-
-template <typename Io>
-void BindStorageFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
-  BindFamily(io, nodes, "read_errors", &spec->read_errors, [spec](const Io& in) {
-    in.Number("percent_max", 1, 100, &spec->read_error_percent_max);
-  });
-  BindFamily(io, nodes, "misreads", &spec->misreads, [spec](const Io& in) {
-    in.Number("percent_max", 1, 100, &spec->misread_percent_max);
-  });
-  BindFamily(io, nodes, "full_disks", &spec->full_disks);
-  BindFamily(io, nodes, "bit_rot", &spec->bit_rot);
-  BindFamily(io, nodes, "lost_writes", &spec->lost_writes);
-  BindFamily(io, nodes, "misdirected_writes", &spec->misdirected_writes);
-  BindFamily(io, nodes, "lost_files", &spec->lost_files);
-  BindChance(io, "damage_anywhere", &spec->damage_anywhere);
-  BindFamily(io, nodes, "lost_tails", &spec->lost_tails);
-  BindFamily(io, nodes, "lying_syncs", &spec->lying_syncs);
-  BindFamily(io, nodes, "rollbacks", &spec->rollbacks);
-  BindFamily(io, nodes, "wipes", &spec->wipes);
-  BindFamily(io, nodes, "double_losses", &spec->double_losses);
-  BindFamily(io, nodes, "replacements", &spec->replacements);
+void BindFamily(const Io& io, uint32_t nodes, const sim::FaultFamilyRow& family,
+                sim::FaultSpec* spec) {
+  sim::FaultRate* const rate = &(*spec)[family.field];
+  if (Io::kReads && !family.settings.empty() && io.Has("rate")) {
+    io.Sub("rate", true, [&](const Io& in) { BindRate(in, nodes, rate); });
+    for (const char* name : {"every", "length_min", "length_max", "from", "until", "node"})
+      io.Check(!io.Has(name), name, "cannot be combined with the older form `rate { ... }`");
+  } else {
+    BindRate(io, nodes, rate);
+  }
+  for (const sim::FaultSetting& setting : family.settings)
+    std::visit([&](auto member) { BindSetting(io, setting, &(spec->*member)); }, setting.member);
 }
 
 }  // namespace
 
 template <typename Io>
 void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec) {
-  BindFamily(io, nodes, "crashes", &spec->crashes, [spec](const Io& in) {
-    BindChance(in, "all_nodes", &spec->crash_all_nodes);
-    BindChance(in, "during_start", &spec->crash_during_start);
-    BindChance(in, "keeps_cache", &spec->crash_keeps_cache);
-    BindChance(in, "before_sync", &spec->crash_before_sync);
-  });
-  BindFamily(io, nodes, "pauses", &spec->pauses);
-  BindFamily(io, nodes, "partitions", &spec->partitions);
-  BindFamily(io, nodes, "bad_links", &spec->bad_links, [spec](const Io& in) {
-    BindChance(in, "loss_max", &spec->loss_max);
-    BindChance(in, "duplicate_max", &spec->duplicate_max);
-    BindChance(in, "reorder_max", &spec->reorder_max);
-    in.Time("latency_max", &spec->latency_max);
-  });
-  BindFamily(io, nodes, "clocks", &spec->clocks, [spec](const Io& in) { BindClocks(in, spec); });
-  BindFamily(io, nodes, "disk_stalls", &spec->disk_stalls);
-  BindFamily(io, nodes, "slow_disks", &spec->slow_disks,
-             [spec](const Io& in) { in.Time("sync_max", &spec->slow_sync_max); });
-  BindFamily(io, nodes, "sync_errors", &spec->sync_errors);
-  BindFamily(io, nodes, "zone_outages", &spec->zone_outages);
-  BindFamily(io, nodes, "aimed_faults", &spec->aimed_faults);
-  BindFamily(io, nodes, "crash_loops", &spec->crash_loops);
-  BindFamily(io, nodes, "slow_threads", &spec->slow_threads);
-  BindFamily(io, nodes, "planned_stops", &spec->planned_stops);
-  BindFamily(io, nodes, "procedures", &spec->procedures);
-  BindFamily(io, nodes, "mistakes", &spec->mistakes);
-  BindFamily(io, nodes, "member_changes", &spec->member_changes);
-  BindFamily(io, nodes, "competing_changes", &spec->competing_changes);
-  BindFamily(io, nodes, "arbitrary_changes", &spec->arbitrary_changes);
+  for (const sim::FaultFamilyRow& family : sim::FaultFamilyRows()) {
+    io.Sub(family.field, (*spec)[family.field].on(),
+           [&](const Io& sub) { BindFamily(sub, nodes, family, spec); });
+  }
   BindChance(io, "faults_at_steps", &spec->faults_at_steps);
-  BindLinkFaults(io, nodes, spec);
-  BindStorageFaults(io, nodes, spec);
+  BindChance(io, "damage_anywhere", &spec->damage_anywhere);
+}
+
+void CheckScenarioSuitsFaults(const FieldReader& in, const sim::Scenario& scenario) {
+  using enum sim::FaultEffect;
+  const auto check_level = [&](const auto& row) {
+    const std::string level = row.only == sim::Level::kNodes ? "nodes" : "shards";
+    in.Check(row.only.value_or(scenario.level) == scenario.level, "level",
+             "has to be \"" + level + "\" for `" + row.field + "`");
+  };
+  bool damage = false, undetectable = false, changes = false;
+  for (const sim::FaultFamilyRow& family : sim::FaultFamilyRows()) {
+    if (!scenario.faults[family.field].on()) continue;
+    check_level(family);
+    damage |= family.effect == kDamage;
+    undetectable |= family.effect == kLyingDisk || family.effect == kLostDisk;
+    // A swarm draws such a family only for a cluster whose members can change.
+    changes |= family.effect == kMemberChange && !scenario.swarm;
+  }
+  for (const sim::Fault& event : scenario.events) {
+    check_level(sim::RowOfKind(event.kind));
+    damage |= DamagesStorage(event.kind);
+    undetectable |= ExceedsPromise(event.kind);
+    changes |= sim::ChangesMembers(event.kind);
+  }
+  const bool repair = scenario.world.store.repair;
+  in.Check(!(damage || undetectable) || scenario.storage_damage, "storage_damage",
+           "has to be true if faults damage stored data");
+  in.Check(
+      !undetectable || !scenario.may_fail.empty() || repair, "may_fail",
+      "has to name an oracle if the faults exceed what the store tolerates and `repair` is off");
+  in.Check(!changes || scenario.world.initial_members > 0, "cluster",
+           "has to name its `initial_members` if members change");
+  in.Check(!changes || repair, "repair", "has to be true if members change");
 }
 
 template void BindFaults(const FieldReader&, uint32_t, sim::FaultSpec*);

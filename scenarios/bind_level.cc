@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "scenarios/bind.h"
-#include "sim/store/run/faults/store_faults.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -36,28 +35,6 @@ void BindWholeNode(const Io& io, sim::NodeOptions* node) {
   }
 }
 
-template <typename Io>
-void CheckFaultsSuitLevel(const Io& io, const sim::Scenario& scenario) {
-  const sim::FaultSpec& spec = scenario.faults;
-  if (scenario.level == sim::Level::kShards) {
-    bool needs_nodes = spec.procedures.on() || spec.mistakes.on();
-    for (const sim::Fault& event : scenario.events) needs_nodes |= sim::NeedsWholeNodes(event.kind);
-    return io.Check(!needs_nodes, "level", "has to be \"nodes\" for procedures and mistakes");
-  }
-  for (const sim::Fault& event : scenario.events) {
-    io.Check(!sim::NeedsShards(event.kind), "level",
-             "has to be \"shards\" for the event \"" + std::string(event.kind.name()) + "\"");
-  }
-  for (const sim::FaultRate& rate :
-       {spec.read_errors, spec.misreads, spec.bit_rot, spec.lost_writes, spec.misdirected_writes,
-        spec.lost_files, spec.lost_tails, spec.lying_syncs, spec.rollbacks,
-        spec.arbitrary_changes}) {
-    io.Check(!rate.on(), "level",
-             "has to be \"shards\" for read errors, arbitrary changes, and disk damage other than "
-             "wipes and replacements");
-  }
-}
-
 }  // namespace
 
 template <typename Io>
@@ -68,7 +45,6 @@ void BindLevel(const Io& io, sim::Scenario* scenario) {
   io.Sub("node", true, [&](const Io& sub) { BindWholeNode(sub, &scenario->node); });
   if constexpr (Io::kReads)
     io.Check(level == "nodes" || !io.Has("node"), "node", "needs level: \"nodes\"");
-  CheckFaultsSuitLevel(io, *scenario);
 }
 
 template void BindLevel(const FieldReader&, sim::Scenario*);

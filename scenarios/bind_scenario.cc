@@ -268,38 +268,6 @@ void BindBuggify(const Io& io, std::optional<sim::Ratio>* buggify) {
   if (buggify->has_value()) BindChance(io, "buggify", &**buggify);
 }
 
-// Checks that a scenario declares the storage damage and the oracle failures that its faults can
-// cause.
-template <typename Io>
-void CheckDamage(const Io& io, const sim::Scenario& scenario) {
-  const sim::FaultSpec& spec = scenario.faults;
-  bool beyond = spec.lost_tails.on() || spec.lying_syncs.on() || spec.rollbacks.on() ||
-                spec.wipes.on() || spec.double_losses.on() || spec.replacements.on();
-  bool damage = beyond || spec.bit_rot.on() || spec.lost_writes.on() ||
-                spec.misdirected_writes.on() || spec.lost_files.on();
-  for (const sim::Fault& event : scenario.events) {
-    damage = damage || DamagesStorage(event.kind);
-    beyond = beyond || ExceedsPromise(event.kind);
-  }
-  io.Check(!damage || scenario.storage_damage, "storage_damage",
-           "has to be true if faults damage stored data");
-  io.Check(
-      !beyond || !scenario.may_fail.empty() || scenario.world.store.repair, "may_fail",
-      "has to name an oracle if the faults exceed what the store tolerates and `repair` is off");
-}
-
-template <typename Io>
-void CheckMemberChanges(const Io& io, const sim::Scenario& scenario) {
-  const sim::FaultSpec& spec = scenario.faults;
-  // A swarm draws these families only for a cluster whose members can change.
-  bool changes = !scenario.swarm && (spec.member_changes.on() || spec.competing_changes.on() ||
-                                     spec.arbitrary_changes.on());
-  for (const sim::Fault& event : scenario.events) changes |= sim::ChangesMembers(event.kind);
-  io.Check(!changes || scenario.world.initial_members > 0, "cluster",
-           "has to name its `initial_members` if members change");
-  io.Check(!changes || scenario.world.store.repair, "repair", "has to be true if members change");
-}
-
 // Purposes that keep no random choices at all are named in a separate list.
 template <typename Io>
 void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
@@ -374,8 +342,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
          [&](const Io& sub) { BindLua(sub, scenario); });
   BindScript(io, scenario);
   BindRestrictions(io, &scenario->only);
-  CheckDamage(io, *scenario);
-  CheckMemberChanges(io, *scenario);
+  if constexpr (Io::kReads) CheckScenarioSuitsFaults(io, *scenario);
 }
 
 template void BindScenario(const FieldReader&, sim::Scenario*);

@@ -7,6 +7,7 @@
 #include "reports/text_summary.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/code_points.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::reports {
@@ -23,9 +24,8 @@ CountedWords BuggifyList(const sim::Counts& fired) {
 
 std::string FaultList(const sim::Counts& faults) {
   std::string text;
-  std::vector kinds(std::begin(sim::kStoreFaultKinds), std::end(sim::kStoreFaultKinds));
-  kinds.push_back(sim::faults::kCutClients);
-  for (const sim::FaultKind& kind : kinds) {
+  for (const sim::FaultKindRow& row : sim::FaultKindRows()) {
+    const sim::FaultKind kind = row.kind;
     const uint64_t count = sim::CountOf(faults, kind.name());
     if (count == 0 || !sim::Injects(kind)) continue;
     text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + std::string(kind.name());

@@ -24,7 +24,7 @@ TEST(Loader, AnEmptyFileIsTheDefaultScenario) {
   EXPECT_EQ(scenario.name, "good");
   EXPECT_EQ(scenario.world.nodes, 3u);
   EXPECT_FALSE(scenario.swarm);
-  EXPECT_FALSE(scenario.faults.crashes.on());
+  EXPECT_FALSE(scenario.faults["crashes"].on());
 }
 
 TEST(Loader, ReadsEveryPart) {
@@ -60,7 +60,7 @@ TEST(Loader, ReadsEveryPart) {
   EXPECT_EQ(scenario.world.store.segment_bytes, 65536u);
   EXPECT_EQ(scenario.workload.clients, 9u);
   EXPECT_EQ(scenario.workload.mix, (std::vector<sim::CommandWeight>{{"incrby", 1}}));
-  EXPECT_EQ(scenario.faults.crashes.every, Seconds(2));
+  EXPECT_EQ(scenario.faults["crashes"].every, Seconds(2));
   EXPECT_EQ(scenario.faults.crash_all_nodes.numerator, 50u);
   EXPECT_EQ(scenario.faults.drift_max_ppm, 200'000);
   EXPECT_TRUE(scenario.swarm);
@@ -139,9 +139,9 @@ TEST(Loader, AllErrorsAreReportedAtOnce) {
 
 TEST(Loader, AFaultFamilyNeedsARate) {
   EXPECT_THAT(ErrorOf("faults { pauses { length_max: \"1s\" } }"),
-              HasSubstr("faults.pauses.every: is missing"));
+              HasSubstr("faults[" pauses "].every: is missing"));
   EXPECT_THAT(ErrorOf("faults { crashes { } }"),
-              HasSubstr("dir/bad.textproto:1:10: faults.crashes.every: is missing"));
+              HasSubstr("dir/bad.textproto:1:10: faults[" crashes "].every: is missing"));
   EXPECT_THAT(ErrorOf("faults { pauses { every: \"1s\" length_min: \"2s\" length_max: \"1s\" } }"),
               HasSubstr("is less than length_min"));
 }

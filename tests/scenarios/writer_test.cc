@@ -6,6 +6,7 @@
 #include <set>
 
 #include "scenarios/loader.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/run.h"
 #include "sim/store/run/store_purposes.h"
 #include "tests/nightly/nightly.h"
@@ -26,7 +27,7 @@ TEST(Writer, TheDefaultScenarioIsAnEmptyText) { EXPECT_EQ(WriteScenario({}), "")
 TEST(Writer, OnlyWhatIsUnusualIsWritten) {
   sim::Scenario scenario;
   scenario.world.nodes = 5;
-  scenario.faults.pauses.every = Milliseconds(1500);
+  scenario.faults["pauses"].every = Milliseconds(1500);
   EXPECT_EQ(
       WriteScenario(scenario),
       "cluster { nodes: 5 }\n"
@@ -42,7 +43,7 @@ TEST(Writer, AnArgumentMayHaveSpacesOrBeEmpty) {
 }
 
 TEST(Writer, EveryKindOfEventIsReadAsItWasWritten) {
-  for (const sim::FaultKind kind : sim::kStoreFaultKinds) {
+  for (const sim::FaultKind kind : sim::StoreFaultKinds()) {
     sim::Scenario scenario;
     sim::Fault fault{.at = Instant{12'345'678}, .kind = kind};
     fault.node = NodeId(2);
@@ -81,9 +82,9 @@ TEST(Writer, AFamilyWithWindowAndTargetsIsReadAsItWasWritten) {
       "  }\n"
       "}\n";
   const sim::Scenario read = Parse(text);
-  EXPECT_EQ(read.faults.misreads.from, Seconds(2));
-  EXPECT_EQ(read.faults.misreads.until, Seconds(4));
-  EXPECT_EQ(read.faults.misreads.nodes, 5u);
+  EXPECT_EQ(read.faults["misreads"].from, Seconds(2));
+  EXPECT_EQ(read.faults["misreads"].until, Seconds(4));
+  EXPECT_EQ(read.faults["misreads"].nodes, 5u);
   EXPECT_EQ(read.faults.misread_percent_max, 7u);
   const std::string written = WriteScenario(read);
   EXPECT_THAT(written, HasSubstr("misreads { every:")) << "the older form is read, not written";

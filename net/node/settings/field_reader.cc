@@ -1,6 +1,7 @@
 // Reads single fields by name. Errors include the position of the field in the file.
 #include <algorithm>
 
+#include "core/base/check.h"
 #include "google/protobuf/descriptor.h"
 #include "net/node/settings/fields.h"
 #include "net/node/settings/units.h"
@@ -53,6 +54,8 @@ std::string Errors::Text() const {
 
 bool FieldReader::Has(const char* field) const {
   const FieldDescriptor* descriptor = FieldOf(*message_, field);
+  CHECK_MSG(descriptor != nullptr,
+            "add the field " + std::string(field) + " to the message " + message_->GetTypeName());
   if (descriptor->is_repeated()) return Count(field) > 0;
   return message_->GetReflection()->HasField(*message_, descriptor);
 }

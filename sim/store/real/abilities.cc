@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -48,17 +48,19 @@ Needs NeedsOf(FaultKind kind) {
     case sim::faults::kReadErrors:
     case sim::faults::kMisreads:
       return Needs::kLibrary;
-    case sim::faults::kLostWrite:
-    case sim::faults::kMisdirectedWrite:
-    case sim::faults::kLostTail:
-    case sim::faults::kLyingSync:
-    case sim::faults::kCutClients:
-    case sim::faults::kStopProcess:
-    case sim::faults::kReplaceMachine:
-    case sim::faults::kReturnOldMachine:
-      return Needs::kSimulator;
-    default:
+    case sim::faults::kCrash:
+    case sim::faults::kCrashAfterSend:
+    case sim::faults::kCrashAfterSync:
+    case sim::faults::kCrashBeforeSync:
+    case sim::faults::kCrashDuringStart:
+    case sim::faults::kCrashZone:
+    case sim::faults::kKillProcess:
+    case sim::faults::kRestart:
+    case sim::faults::kPause:
+    case sim::faults::kResume:
       return Needs::kNothing;
+    default:
+      return Needs::kSimulator;
   }
 }
 
@@ -80,10 +82,7 @@ bool IsOfMachine(FaultKind kind) { return NeedsOf(kind) == Needs::kLibrary; }
 
 std::string_view WhyNot(const sim::Fault& fault, const Means& means) {
   if (fault.when.on()) return "its trigger cannot be observed in a real node";
-  if (fault.lasts.ns > 0 || fault.kind == sim::faults::kBlockLink ||
-      fault.kind == sim::faults::kBadLink || fault.kind == sim::faults::kAskChange) {
-    return "only the simulator can inject it";
-  }
+  if (fault.lasts.ns > 0) return "only the simulator can inject it";
   if (sim::NeedsWholeNodes(fault.kind) ||
       (means.whole_nodes && fault.kind == sim::faults::kWipeDisk)) {
     return "only the simulator has an operator for it";

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 
 namespace paxosstore::paxsim::real {
 namespace {
@@ -49,7 +49,7 @@ std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
     longest = std::max(longest, wait.to - wait.from);
   }
   std::vector<WaitRow> all{calm};
-  for (const sim::FaultKind kind : sim::kStoreFaultKinds) {
+  for (const sim::FaultKind kind : sim::StoreFaultKinds()) {
     if (rows.contains(kind)) all.push_back(rows[kind]);
   }
   if (mixed.others.ns > 0) all.push_back(mixed);

@@ -6,8 +6,9 @@
 #include "core/base/check.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/nodes/operator/node_control.h"
+#include "sim/store/nodes/operator/procedures.h"
 #include "sim/store/run/fault_plan.h"
-#include "sim/store/run/node_injector.h"
+#include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario_run.h"
 #include "sim/store/run/trace/node_recorder.h"
 
@@ -57,7 +58,7 @@ class NodeRun final : public ScenarioRun {
   const std::unique_ptr<NodeRecorder> recorder_;  // null unless the run is recorded
   OperatorDesk desk_{&cluster_};
   Procedures procedures_{&desk_};
-  NodeInjector injector_;
+  StoreInjector injector_;
   Computer& client_machine_ = cluster_.AddComputer("clients");
   std::vector<ActorId> client_actors_;
   // The clients, which the process on `client_machine_` owns. This is null until that process

@@ -21,14 +21,6 @@
 
 namespace paxosstore::sim {
 
-// How much of a node runs in the simulator.
-enum class Level : uint8_t {
-  // Only the shards run. Clients call them directly, and oracles see every message and disk write.
-  kShards,
-  // The programs paxosstored and paxosctl run. Clients speak RESP, and oracles see what they see.
-  kNodes,
-};
-
 struct Scenario {
   std::string name;
   Level level = Level::kShards;

@@ -15,6 +15,7 @@
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario_run.h"
 #include "sim/store/run/trace/store_recorder.h"
+#include "sim/store/shards/operator.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -48,10 +48,10 @@ void DrawLossAmidBundles(Scenario* scenario) {
   world.disk.sync_latency = {Milliseconds(1), {}, {}, {}};
   scenario->workload.objects = 200;
   FaultSpec& faults = scenario->faults;
-  faults.disk_stalls = RateOf(200, 200);
-  faults.disk_stalls.nodes = 0b001;
-  faults.wipes = RateOf(300, 8);
-  faults.wipes.nodes = 0b100;
+  faults["disk_stalls"] = RateOf(200, 200);
+  faults["disk_stalls"].nodes = 0b001;
+  faults["wipes"] = RateOf(300, 8);
+  faults["wipes"].nodes = 0b100;
 }
 
 }  // namespace

@@ -2,57 +2,50 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/swarm.h"
 
 namespace paxosstore::sim {
 namespace {
 
-enum class Needs : uint8_t { kNothing, kRepair, kInitialMembers };
-
-struct Family {
-  FaultRate FaultSpec::*rate;
-  uint32_t weight;  // The chance that the family occurs in a run is proportional to this weight.
-  Needs needs = Needs::kNothing;
-};
-
-constexpr Family kFamilies[] = {
-    {&FaultSpec::crashes, 5},
-    {&FaultSpec::aimed_faults, 5},
-    {&FaultSpec::crash_loops, 2},
-    {&FaultSpec::zone_outages, 1},
-    {&FaultSpec::pauses, 2},
-    {&FaultSpec::slow_threads, 1},
-    {&FaultSpec::planned_stops, 3},
-    {&FaultSpec::partitions, 4},
-    {&FaultSpec::bad_links, 3},
-    {&FaultSpec::one_way_links, 3},
-    {&FaultSpec::rings, 1},
-    {&FaultSpec::flapping, 1},
-    {&FaultSpec::slow_links, 2},
-    {&FaultSpec::bandwidth, 1},
-    {&FaultSpec::corruption, 1},
-    {&FaultSpec::connection_resets, 2},
-    {&FaultSpec::clocks, 2},
-    {&FaultSpec::disk_stalls, 2},
-    {&FaultSpec::slow_disks, 2},
-    {&FaultSpec::sync_errors, 2},
-    {&FaultSpec::read_errors, 1},
-    {&FaultSpec::misreads, 1},
-    {&FaultSpec::full_disks, 2},
-    {&FaultSpec::bit_rot, 2},
-    {&FaultSpec::lost_writes, 1},
-    {&FaultSpec::misdirected_writes, 1},
-    {&FaultSpec::lost_files, 2},
-    {&FaultSpec::lost_tails, 1},
-    {&FaultSpec::lying_syncs, 1},
-    {&FaultSpec::rollbacks, 2, Needs::kRepair},
-    {&FaultSpec::wipes, 3, Needs::kRepair},
-    {&FaultSpec::double_losses, 2, Needs::kRepair},
-    {&FaultSpec::replacements, 1, Needs::kRepair},
-    {&FaultSpec::member_changes, 0, Needs::kInitialMembers},
-    {&FaultSpec::competing_changes, 3, Needs::kInitialMembers},
-    {&FaultSpec::arbitrary_changes, 3, Needs::kInitialMembers},
-};
+// These families draw from one random stream, in this order, on which stored seeds depend. Do not
+// extend the list: every other family has a stream of its own, so adding it changes no other draw.
+constexpr std::string_view kFamiliesOfSharedStream[] = {"crashes",
+                                                        "aimed_faults",
+                                                        "crash_loops",
+                                                        "zone_outages",
+                                                        "pauses",
+                                                        "slow_threads",
+                                                        "planned_stops",
+                                                        "partitions",
+                                                        "bad_links",
+                                                        "one_way_links",
+                                                        "rings",
+                                                        "flapping",
+                                                        "slow_links",
+                                                        "bandwidth",
+                                                        "corruption",
+                                                        "connection_resets",
+                                                        "clocks",
+                                                        "disk_stalls",
+                                                        "slow_disks",
+                                                        "sync_errors",
+                                                        "read_errors",
+                                                        "misreads",
+                                                        "full_disks",
+                                                        "bit_rot",
+                                                        "lost_writes",
+                                                        "misdirected_writes",
+                                                        "lost_files",
+                                                        "lost_tails",
+                                                        "lying_syncs",
+                                                        "rollbacks",
+                                                        "wipes",
+                                                        "double_losses",
+                                                        "replacements",
+                                                        "member_changes",
+                                                        "competing_changes",
+                                                        "arbitrary_changes"};
 
 // Estimates how long the fault phase lasts before the event budget ends it.
 Duration ExpectedFaultTime(const Scenario& scenario) {
@@ -80,6 +73,21 @@ void DrawRate(const Scenario& scenario, RandomStream& random, FaultRate* rate) {
   rate->length_min = std::min(rate->length_min, rate->length_max / 4);
 }
 
+// Draws the family's rate, and keeps the family with a chance of `percent` times its weight.
+void DrawFamily(const FaultFamilyRow& family, uint64_t percent, RandomStream& random,
+                Scenario* scenario) {
+  if (family.weight == kNotByWeight) return;
+  const WorldOptions& world = scenario->world;
+  FaultRate* const rate = &scenario->faults[family.field];
+  const Ratio chance =
+      family.weight == kNearlyAlways ? Ratio{7, 8} : Ratio{percent * family.weight, 100};
+  const bool is_possible = family.effect == FaultEffect::kMemberChange
+                               ? world.store.repair && world.initial_members > 0
+                               : world.store.repair || family.effect != FaultEffect::kLostDisk;
+  DrawRate(*scenario, random, rate);
+  if (!random.Chance(chance) || !is_possible) rate->every = {};
+}
+
 }  // namespace
 
 void DrawFaults(RandomStream& random, Scenario* scenario) {
@@ -89,15 +97,13 @@ void DrawFaults(RandomStream& random, Scenario* scenario) {
   constexpr uint64_t kPercentPerWeight[] = {3, 3, 6, 6, 12, 18};
   const uint64_t percent =
       random.Below(25) == 0 ? 0 : kPercentPerWeight[random.Below(std::size(kPercentPerWeight))];
-  for (const Family& family : kFamilies) {
-    FaultRate* const rate = &(faults->*family.rate);
-    // A cluster with spare nodes nearly always uses them.
-    const Ratio chance = family.weight == 0 ? Ratio{7, 8} : Ratio{percent * family.weight, 100};
-    const bool is_possible =
-        family.needs == Needs::kNothing ||
-        (world->store.repair && (family.needs == Needs::kRepair || world->initial_members > 0));
-    DrawRate(*scenario, random, rate);
-    if (!random.Chance(chance) || !is_possible) rate->every = {};
+  const uint64_t seed = RandomStream(random).Next();
+  for (const std::string_view field : kFamiliesOfSharedStream)
+    DrawFamily(RowOfFamily(field), percent, random, scenario);
+  for (const FaultFamilyRow& family : FaultFamilyRows()) {
+    if (std::ranges::count(kFamiliesOfSharedStream, family.field) > 0) continue;
+    RandomStream own(SubSeed(seed, family.field), nullptr);
+    DrawFamily(family, percent, own, scenario);
   }
   faults->crash_all_nodes = {random.Below(4), 10};
   faults->crash_during_start = {random.Below(4), 4};
@@ -107,7 +113,7 @@ void DrawFaults(RandomStream& random, Scenario* scenario) {
   if (!world->store.repair) return;
   // If all disks of a group forgot everything, the nodes would bootstrap a new cluster.
   faults->damage_anywhere = {};
-  world->majority_may_be_lost = random.Below(faults->double_losses.on() ? 3 : 12) == 0;
+  world->majority_may_be_lost = random.Below(scenario->faults["double_losses"].on() ? 3 : 12) == 0;
   if (random.Below(3) == 0) world->disk.bad_sectors = {1 + random.Below(2), 2};
 }
 

@@ -36,9 +36,9 @@ constexpr Focus kFocuses[] = {
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.
 void RemoveFaults(Scenario* scenario) {
-  const FaultRate member_changes = scenario->faults.member_changes;
+  const FaultRate member_changes = scenario->faults["member_changes"];
   scenario->faults = {};
-  scenario->faults.member_changes = member_changes;
+  scenario->faults["member_changes"] = member_changes;
   scenario->world.majority_may_be_lost = false;
   scenario->buggify = Ratio{0, 100};
 }

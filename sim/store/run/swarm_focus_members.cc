@@ -14,7 +14,7 @@ void MoveSlotsOften(RandomStream& random, Scenario* scenario) {
   if (shape == 3) SetShape(scenario, 5, 3);
   LatencyModel& link = scenario->world.link.latency;
   link.base = std::min(link.base, Microseconds(640));
-  scenario->faults.member_changes = RateOf(40 << random.Below(3), 50);
+  scenario->faults["member_changes"] = RateOf(40 << random.Below(3), 50);
 }
 
 }  // namespace
@@ -41,8 +41,8 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
     // The faults end early, and the nodes have many seconds to return to their usual routes.
     workload = {.clients = 6, .objects = 12, .think = Milliseconds(40), .sticky = {}};
     scenario->world.shard.request_timeout = Seconds(1);
-    faults.crashes = faults.partitions = RateOf(300, 300);
-    faults.crashes.until = faults.partitions.until = Milliseconds(900);
+    faults["crashes"] = faults["partitions"] = RateOf(300, 300);
+    faults["crashes"].until = faults["partitions"].until = Milliseconds(900);
     scenario->event_budget = 0;
     return;
   }
@@ -50,11 +50,12 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
   workload.nameless = {random.Below(4), 3};
   workload.patient = true;
   if (random.Below(2) == 0) scenario->world.shard.answer_piece_bytes = 16;
-  for (FaultRate* rate : {&faults.crashes, &faults.pauses, &faults.partitions, &faults.bad_links,
-                          &faults.connection_resets, &faults.bandwidth, &faults.planned_stops}) {
+  for (FaultRate* rate :
+       {&faults["crashes"], &faults["pauses"], &faults["partitions"], &faults["bad_links"],
+        &faults["connection_resets"], &faults["bandwidth"], &faults["planned_stops"]}) {
     if (random.Below(3) == 0) *rate = RateOf(100 << random.Below(3), 100 << random.Below(5));
   }
-  if (!faults.bandwidth.on()) return;
+  if (!faults["bandwidth"].on()) return;
   // The queues of the narrow links hold more than can be sent in the time of a request.
   workload.sizes.value_bytes = std::max(workload.sizes.value_bytes, 4096u);
   workload.sizes.elements = Sizes().elements;
@@ -86,7 +87,7 @@ void DrawPlannedChangesRun(RandomStream& random, Scenario* scenario) {
   }
   workload.think = Milliseconds(2 << random.Below(3));
   if (random.Below(2) == 0) scenario->world.shard = {};
-  if (random.Below(3) == 0) scenario->faults.planned_stops = RateOf(1500, 50);
+  if (random.Below(3) == 0) scenario->faults["planned_stops"] = RateOf(1500, 50);
 }
 
 // Nodes fail at the steps of frequent changes, and are back soon enough to meet the next ones.
@@ -95,9 +96,9 @@ void DrawInterruptedChangesRun(RandomStream& random, Scenario* scenario) {
   scenario->workload.think = std::max(scenario->workload.think, Milliseconds(32));
   FaultSpec& faults = scenario->faults;
   faults.faults_at_steps = {1, 1};
-  if (random.Below(2) == 0) faults.wipes = RateOf(1000, 20);
-  if (random.Below(2) == 0) faults.crashes = RateOf(200, 10);
-  if (random.Below(2) == 0) faults.slow_links = RateOf(500, 1000);
+  if (random.Below(2) == 0) faults["wipes"] = RateOf(1000, 20);
+  if (random.Below(2) == 0) faults["crashes"] = RateOf(200, 10);
+  if (random.Below(2) == 0) faults["slow_links"] = RateOf(500, 1000);
 }
 
 }  // namespace paxosstore::sim

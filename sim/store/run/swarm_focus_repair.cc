@@ -172,10 +172,10 @@ void DrawDamageRun(RandomStream& random, Scenario* scenario) {
   std::erase_if(workload.mix, [](const CommandWeight& one) { return one.command == "del"; });
   workload.mix.push_back({"del", 20});
   FaultSpec& faults = scenario->faults;
-  faults.bit_rot = RateOf(50 << random.Below(3), 1);
-  faults.crashes = RateOf(400, 50);
-  for (FaultRate* rate : {&faults.lost_files, &faults.rollbacks, &faults.replacements,
-                          &faults.misdirected_writes, &faults.slow_links}) {
+  faults["bit_rot"] = RateOf(50 << random.Below(3), 1);
+  faults["crashes"] = RateOf(400, 50);
+  for (FaultRate* rate : {&faults["lost_files"], &faults["rollbacks"], &faults["replacements"],
+                          &faults["misdirected_writes"], &faults["slow_links"]}) {
     if (random.Below(3) == 0) *rate = RateOf(500, 400);
   }
   if (random.Below(2) == 0) return;

@@ -72,8 +72,8 @@ void DrawReadersRun(RandomStream& random, Scenario* scenario) {
                         .think = Microseconds(200),
                         .patient = true,
                         .readers = 2};
-  if (random.Below(2) == 0) scenario->faults.connection_resets = RateOf(1500, 1);
-  if (random.Below(2) == 0) scenario->faults.one_way_links = RateOf(1000, 20);
+  if (random.Below(2) == 0) scenario->faults["connection_resets"] = RateOf(1500, 1);
+  if (random.Below(2) == 0) scenario->faults["one_way_links"] = RateOf(1000, 20);
   scenario->fault_time = Seconds(4);
   scenario->event_budget = 0;
 }
@@ -132,8 +132,8 @@ void DrawLargeValuesRun(RandomStream& random, Scenario* scenario) {
     workload.sizes.value_bytes = 128 << 10;
     scenario->fault_time = Milliseconds(600);
   }
-  faults.bandwidth = RateOf(400, 1000);
-  for (FaultRate* rate : {&faults.disk_stalls, &faults.crashes, &faults.one_way_links}) {
+  faults["bandwidth"] = RateOf(400, 1000);
+  for (FaultRate* rate : {&faults["disk_stalls"], &faults["crashes"], &faults["one_way_links"]}) {
     if (random.Below(2) == 0) *rate = RateOf(500, 600);
   }
 }

@@ -46,8 +46,8 @@ void AddRecurringFaults(RandomStream& random, Scenario* scenario) {
   FaultSpec& faults = scenario->faults;
   const uint32_t victim = 1u << (DrawVictim(random, scenario->world).value() - 1);
   faults.crash_all_nodes = {};
-  for (FaultRate* rate :
-       {&faults.crashes, &faults.pauses, &faults.disk_stalls, &faults.connection_resets}) {
+  for (FaultRate* rate : {&faults["crashes"], &faults["pauses"], &faults["disk_stalls"],
+                          &faults["connection_resets"]}) {
     if (random.Below(2) != 0) continue;
     *rate = {.every = Milliseconds(250 << random.Below(3)),
              .length_min = Milliseconds(10),

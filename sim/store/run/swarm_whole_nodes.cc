@@ -55,22 +55,22 @@ void MatchClientsAndNodes(RandomStream& random, Scenario* scenario) {
   if (scenario->node.socket_buffer_bytes < NodeOptions().socket_buffer_bytes) use.bursts = {};
   // These faults take only a moment, so at their usual rate they rarely hit a command in progress.
   FaultSpec& faults = scenario->faults;
-  if (random.Below(4) == 0) faults.connection_resets.every = Milliseconds(50);
+  if (random.Below(4) == 0) faults["connection_resets"].every = Milliseconds(50);
   if (random.Below(2) == 0) {
     // A stop during the founding would count as a fault, and nothing would be promised about it.
-    faults.planned_stops = {.every = Milliseconds(500),
-                            .length_min = Milliseconds(1),
-                            .length_max = Milliseconds(100),
-                            .from = Milliseconds(600)};
+    faults["planned_stops"] = {.every = Milliseconds(500),
+                               .length_min = Milliseconds(1),
+                               .length_max = Milliseconds(100),
+                               .from = Milliseconds(600)};
   }
 }
 
 // Removes all faults except planned operations, which must lose nothing.
 void KeepPlannedOperations(Scenario* scenario) {
   const FaultSpec drawn = std::exchange(scenario->faults, {});
-  scenario->faults.member_changes = drawn.member_changes;
-  scenario->faults.planned_stops = drawn.planned_stops;
-  scenario->faults.procedures = drawn.procedures;
+  scenario->faults["member_changes"] = drawn["member_changes"];
+  scenario->faults["planned_stops"] = drawn["planned_stops"];
+  scenario->faults["procedures"] = drawn["procedures"];
   scenario->buggify = Ratio{0, 100};
   scenario->world.shard.request_timeout =
       std::max(scenario->world.shard.request_timeout, ShardOptions().request_timeout);
@@ -106,9 +106,9 @@ void DrawTls(RandomStream& random, Scenario* scenario) {
   const Instant at = Instant() + std::min(random.Between(Milliseconds(300), Milliseconds(900)),
                                           scenario->fault_time);
   const bool is_required = node.peer_tls == "required";
-  if (is_required && scenario->faults.mistakes.on()) {
+  if (is_required && scenario->faults["mistakes"].on()) {
     AddMistake(random, "wrong certificate", at, scenario);
-  } else if (scenario->faults.procedures.on() || scenario->faults.mistakes.on()) {
+  } else if (scenario->faults["procedures"].on() || scenario->faults["mistakes"].on()) {
     scenario->events.push_back(
         {.at = at, .kind = faults::kProcedure, .detail = is_required ? "rotate-ca" : "enable-tls"});
     scenario->events.back().node = NodeId(1);
@@ -134,16 +134,16 @@ void DrawWholeNodes(RandomStream& random, Scenario* scenario) {
   FaultSpec& spec = scenario->faults;
   // At the rate of the other families, too few runs would have two operators at once.
   if (scenario->world.initial_members > 0 && random.Below(3) == 0)
-    spec.competing_changes = {
+    spec["competing_changes"] = {
         .every = Milliseconds(400), .length_min = Milliseconds(20), .length_max = Seconds(2)};
-  if (random.Below(3) == 0) spec.procedures.every = {};
+  if (random.Below(3) == 0) spec["procedures"].every = {};
   // Procedures and mistakes take turns, and few fit into a run. So the runs without procedures are
   // those that are sure to have a mistake.
-  if (random.Below(2) == 0 && spec.procedures.on()) spec.mistakes.every = {};
+  if (random.Below(2) == 0 && spec["procedures"].on()) spec["mistakes"].every = {};
   if (random.Below(3) == 0) return KeepPlannedOperations(scenario);
-  if (!spec.mistakes.on()) return;
+  if (!spec["mistakes"].on()) return;
   if (random.Below(4) == 0) AddMistake(random, kInterruptedFounding, Instant(), scenario);
-  if (spec.procedures.on()) return;
+  if (spec["procedures"].on()) return;
   const std::string_view name = DrawMistakeName(random, scenario->world);
   const Instant at = Instant() + random.Between(Milliseconds(300), Milliseconds(1300));
   AddMistake(random, name, std::min(at, Instant() + scenario->fault_time), scenario);

@@ -6,7 +6,7 @@
 
 #include "reports/campaign/derived.h"
 #include "reports/campaign/page.h"
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"
 
@@ -53,7 +53,7 @@ TEST(Coverage, ACellIsTheNumberOfDigits) {
 TEST(Coverage, EveryKindThatBeginsAFaultHasARowAndNoOther) {
   const std::string page = CampaignPage(WithFaults({{faults::kCrash, 9}, {faults::kRestart, 10}}));
   EXPECT_EQ(Occurrences(Between(page, "<table class=\"matrix\">", "</table>"), "scope=\"row\""),
-            static_cast<size_t>(std::ranges::count_if(sim::kStoreFaultKinds, sim::Injects)));
+            static_cast<size_t>(std::ranges::count_if(sim::StoreFaultKinds(), sim::Injects)));
   EXPECT_THAT(page, Not(HasSubstr("<th scope=\"row\">restart</th>")));
 }
 

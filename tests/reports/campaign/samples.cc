@@ -7,7 +7,7 @@
 #include "reports/campaign/derived.h"
 #include "sim/lib/shrink/failure_case.h"
 #include "sim/store/run/code_points.h"
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/subject/store_catalogue.h"
 
@@ -37,8 +37,8 @@ uint64_t Mixed(uint64_t a, uint64_t b) {
 
 // Most scenarios know few kinds, two know nearly all, and one none.
 void FillFaults(size_t index, uint64_t runs, sim::Counts* faults) {
-  for (size_t k = 0; k < std::size(sim::kStoreFaultKinds); ++k) {
-    const sim::FaultKind kind = sim::kStoreFaultKinds[k];
+  for (size_t k = 0; k < sim::StoreFaultKinds().size(); ++k) {
+    const sim::FaultKind kind = sim::StoreFaultKinds()[k];
     if (!sim::Injects(kind)) continue;
     const uint64_t draw = Mixed(index, k);
     const bool everything = index % 11 == 10;

@@ -5,7 +5,7 @@
 
 #include "reports/campaign/derived.h"
 #include "reports/campaign/fault_families.h"
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "tests/reports/campaign/samples.h"
 
 namespace paxosstore::reports {
@@ -90,7 +90,7 @@ TEST(Derived, EveryKindThatBeginsAFaultIsInOneFamily) {
     EXPECT_NE(family.name, sim::kOtherFaults);
     kinds.insert(kinds.end(), family.kinds.begin(), family.kinds.end());
   }
-  for (const sim::FaultKind& kind : sim::kStoreFaultKinds) {
+  for (const sim::FaultKind& kind : sim::StoreFaultKinds()) {
     if (sim::Injects(kind)) injecting.emplace_back(kind.name());
   }
   EXPECT_THAT(kinds, testing::UnorderedElementsAreArray(injecting));

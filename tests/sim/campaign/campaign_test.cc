@@ -14,7 +14,7 @@ sim::Scenario SmallScenario() {
   sim::Scenario scenario;
   scenario.name = "small";
   scenario.world.store.segment_bytes = 64 << 10;
-  scenario.faults.partitions.every = Milliseconds(500);
+  scenario.faults["partitions"].every = Milliseconds(500);
   scenario.fault_time = Seconds(1);
   scenario.grace = Seconds(1);
   return scenario;

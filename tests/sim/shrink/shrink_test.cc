@@ -42,9 +42,9 @@ const Scenario& ScenarioOf(const FailureCase& failing) {
 Scenario Crashes() {
   Scenario scenario;
   scenario.world.store.segment_bytes = 64 << 10;
-  scenario.faults.crashes.every = Milliseconds(600);
-  scenario.faults.partitions.every = Milliseconds(900);
-  scenario.faults.bad_links.every = Seconds(1);
+  scenario.faults["crashes"].every = Milliseconds(600);
+  scenario.faults["partitions"].every = Milliseconds(900);
+  scenario.faults["bad_links"].every = Seconds(1);
   scenario.fault_time = Seconds(4);
   return scenario;
 }
@@ -52,7 +52,7 @@ Scenario Crashes() {
 TEST_F(ShrinkTest, ACapturedRunFailsAgainInTheSameWay) {
   const FailureCase failing = Find(BugNamed("kAcceptNotSynced"), Crashes(), 20);
   EXPECT_FALSE(ScenarioOf(failing).workload.script.empty());
-  EXPECT_FALSE(ScenarioOf(failing).faults.crashes.on());
+  EXPECT_FALSE(ScenarioOf(failing).faults["crashes"].on());
   const RunResult again = Rerun(failing);
   ASSERT_TRUE(again.failure.has_value());
   EXPECT_EQ(again.failure->what, failing.failure.what);
@@ -98,7 +98,7 @@ TEST_F(ShrinkTest, ReplicasThatRepairThemselvesStillDo) {
   if (!IsNightly()) GTEST_SKIP() << "nightly";
   Scenario scenario = Crashes();
   scenario.world.store.repair = true;
-  scenario.faults.wipes.every = Seconds(1);
+  scenario.faults["wipes"].every = Seconds(1);
   const FailureCase failing = Find(BugNamed("kEmptyDiskTakenForNew"), scenario, 20);
   EXPECT_TRUE(ScenarioOf(Shrink(failing).smallest).world.store.repair);
 }

@@ -60,13 +60,14 @@ std::vector<Milestone> CommonMilestones() {
   return {std::begin(kCommonMilestones), std::end(kCommonMilestones)};
 }
 
-void PlanAimedFaults(FamilyPlanner& family, const FaultSpec& spec) {
+void PlanAimedFaults(StorePlanner& family) {
   // This family may also disturb the first start and the bootstrap of the cluster, unless disks are
   // damaged too. One damaged disk beside empty ones looks like a cluster that has lost them all.
-  const bool damages = spec.wipes.on() || std::ranges::any_of(family.plan, [](const Fault& fault) {
-                         return DamagesStorage(fault.kind) || fault.kind == faults::kReadErrors ||
-                                fault.kind == faults::kMisreads;
-                       });
+  const bool damages =
+      family.spec["wipes"].on() || std::ranges::any_of(family.plan, [](const Fault& fault) {
+        return DamagesStorage(fault.kind) || fault.kind == faults::kReadErrors ||
+               fault.kind == faults::kMisreads;
+      });
   if (family.random.Below(3) == 0 && !damages && family.rate.from == Duration() &&
       family.rate.nodes == 0) {
     const Spell spell{Instant(), Instant() + family.random.Between(family.rate.length_min,
@@ -101,10 +102,10 @@ void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStre
     if (is_change && spell.end - spell.begin < Milliseconds(50))
       fault.when.repeats = static_cast<uint32_t>(random.Below(8));
     const uint64_t target = random.Below(8);
-    if (target == 0 && spec.wipes.on()) {
+    if (target == 0 && spec["wipes"].on()) {
       fault = {.at = spell.begin,
                .kind = faults::kWipeDisk,
-               .node = DrawDamaged(spec.wipes, frame, random),
+               .node = DrawDamaged(spec["wipes"], frame, random),
                .when = fault.when,
                .lasts = spell.end - spell.begin};
       fault.when.repeats = 0;

@@ -40,7 +40,8 @@ Fault DrawOrder(Instant at, const PlanFrame& frame, const ClusterTraits& cluster
   return order;
 }
 
-void PlanMoves(FamilyPlanner& family, const ClusterTraits& cluster) {
+void PlanMoves(StorePlanner& family) {
+  const ClusterTraits& cluster = family.cluster;
   // Some clusters first grow by their spare nodes, one after the other.
   NodeId spare(family.random.Below(4) == 0 ? cluster.initial_members + 1 : family.frame.nodes + 1);
   size_t orders = 0;
@@ -64,8 +65,9 @@ void PlanMoves(FamilyPlanner& family, const ClusterTraits& cluster) {
 }  // namespace
 
 // Adds and removes members at random, keeping three to five, until no node is left to be added.
-void PlanMemberChanges(FamilyPlanner& family, const ClusterTraits& cluster) {
-  if (cluster.groups > 0) return PlanMoves(family, cluster);
+void PlanMemberChanges(StorePlanner& family) {
+  const ClusterTraits& cluster = family.cluster;
+  if (cluster.groups > 0) return PlanMoves(family);
   std::vector<NodeId> members;
   NodeId next(1);
   for (; next.value() <= cluster.initial_members; next = next.Next()) members.push_back(next);
@@ -84,7 +86,8 @@ void PlanMemberChanges(FamilyPlanner& family, const ClusterTraits& cluster) {
   }
 }
 
-void PlanCompetingChanges(FamilyPlanner& family, const ClusterTraits& cluster) {
+void PlanCompetingChanges(StorePlanner& family) {
+  const ClusterTraits& cluster = family.cluster;
   size_t orders = 0;
   for (Spell spell; orders < kCompetingMax && family.NextSpell(spell);) {
     for (int rival = 0; rival < 2; ++rival, ++orders) {
@@ -104,7 +107,8 @@ void PlanCompetingChanges(FamilyPlanner& family, const ClusterTraits& cluster) {
 
 // All steps of a run concern the same slots, so that they interfere with the handovers that earlier
 // steps began.
-void PlanArbitraryChanges(FamilyPlanner& family, const ClusterTraits& cluster) {
+void PlanArbitraryChanges(StorePlanner& family) {
+  const ClusterTraits& cluster = family.cluster;
   using Kind = MemberChange::Kind;
   constexpr Kind kSteps[] = {Kind::kAdd,     Kind::kAdd,     Kind::kAdd,
                              Kind::kRelease, Kind::kRelease, Kind::kRemove};

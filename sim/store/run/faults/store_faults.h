@@ -1,4 +1,5 @@
-// The kinds of faults that PaxosStore adds to the built-in ones.
+// The kinds of faults that PaxosStore adds to the built-in ones, as far as code outside
+// fault_table.cc names them.
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_FAULTS_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_FAULTS_H_
 
@@ -9,6 +10,14 @@
 #include "sim/store/shards/store_milestones.h"
 
 namespace paxosstore::sim {
+
+// How much of a node runs in the simulator.
+enum class Level : uint8_t {
+  // Only the shards run. Clients call them directly, and oracles see every message and disk write.
+  kShards,
+  // The programs paxosstored and paxosctl run. Clients speak RESP, and oracles see what they see.
+  kNodes,
+};
 
 namespace faults {
 // The process finishes its requests and exits (sim/store/shards/planned_stops.h).
@@ -49,80 +58,10 @@ inline constexpr FaultKind kMistake("make mistake", FaultKind::kEndsItself);
 
 }  // namespace faults
 
-// All kinds of faults that hit the cluster. A scenario can also contain kCutClients.
-inline constexpr FaultKind kStoreFaultKinds[] = {
-    faults::kCrash,
-    faults::kCrashAfterSend,
-    faults::kCrashAfterSync,
-    faults::kKillProcess,
-    faults::kStopProcess,
-    faults::kRestart,
-    faults::kPause,
-    faults::kResume,
-    faults::kPartition,
-    faults::kBlockOneWay,
-    faults::kIsolate,
-    faults::kUnblock,
-    faults::kLinks,
-    faults::kDrift,
-    faults::kJumpWall,
-    faults::kStallDisk,
-    faults::kSlowDisk,
-    faults::kSyncError,
-    faults::kCrashBeforeSync,
-    faults::kCrashDuringStart,
-    faults::kCrashZone,
-    faults::kRing,
-    faults::kCutLink,
-    faults::kRestoreLink,
-    faults::kSlowLink,
-    faults::kBandwidth,
-    faults::kCorruptFrames,
-    faults::kResetConnections,
-    faults::kBlockLink,
-    faults::kBadLink,
-    faults::kReadErrors,
-    faults::kMisreads,
-    faults::kFullDisk,
-    faults::kFreeDisk,
-    faults::kBitRot,
-    faults::kLostWrite,
-    faults::kMisdirectedWrite,
-    faults::kLostTail,
-    faults::kLyingSync,
-    faults::kSnapshotDisk,
-    faults::kRollBackDisk,
-    faults::kWipeDisk,
-    faults::kLoseFile,
-    faults::kOldFile,
-    faults::kReplaceMachine,
-    faults::kReturnOldMachine,
-    faults::kExchangeBuild,
-    faults::kAddMember,
-    faults::kRemoveMember,
-    faults::kMoveSlots,
-    faults::kAskChange,
-    faults::kProcedure,
-    faults::kMistake,
-};
-
 // Returns true for the kinds that make the simulated operator change the members or move slots.
 inline bool ChangesMembers(FaultKind kind) {
   return kind == faults::kAddMember || kind == faults::kRemoveMember ||
          kind == faults::kMoveSlots || kind == faults::kAskChange;
-}
-
-inline bool NeedsWholeNodes(FaultKind kind) {
-  return kind == faults::kProcedure || kind == faults::kMistake;
-}
-
-// Returns true for the kinds that only runs at the level of shards can inject. Most of them need
-// oracles that read the disks, to tell the damage that the store survives from other damage.
-inline bool NeedsShards(FaultKind kind) {
-  const bool has_procedure = kind == faults::kWipeDisk || kind == faults::kReplaceMachine;
-  return (DamagesStorage(kind) && !has_procedure) || kind == faults::kReadErrors ||
-         kind == faults::kMisreads || kind == faults::kSnapshotDisk ||
-         kind == faults::kExchangeBuild || kind == faults::kAskChange;
 }
 
 // Returns "add", "remove" or "release": the Fault::detail of a kAskChange that requests this step.

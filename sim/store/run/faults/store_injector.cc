@@ -1,34 +1,41 @@
 #include "sim/store/run/faults/store_injector.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
+#include "sim/store/run/faults/fault_targets.h"
 #include "sim/store/run/faults/report_milestones.h"
-#include "sim/store/shards/disk_verbs.h"
 
 namespace paxosstore::sim {
+namespace {
+
+// `of_level` is FaultKindRow::shards or FaultKindRow::nodes.
+void RegisterHandlers(auto& targets, auto FaultKindRow::*of_level) {
+  for (const FaultKindRow& row : FaultKindRows()) {
+    if (row.*of_level != nullptr) {
+      targets.injector.Handle(row.kind, std::bind_front(row.*of_level, std::ref(targets)));
+    } else if (row.handler != nullptr) {
+      targets.injector.Handle(row.kind, std::bind_front(row.handler, std::ref(targets)));
+    }
+  }
+}
+
+}  // namespace
 
 StoreInjector::StoreInjector(World* world, FaultPlan plan)
-    : Injector(world, std::move(plan)), world_(world) {
+    : Injector(world, std::move(plan)), shards_(new ShardTargets{{*world, *this}, *world}) {
   world->no_gap().Begin();
-  Handle(faults::kStopProcess, [this](const Fault& f) { stops_.Stop(f.node); });
-  Handle(faults::kRestart, [this](const Fault& f) { stops_.Start(f.node); });
-  Handle(faults::kExchangeBuild, [world](const Fault& f) { world->ExchangeBuild(f.node); });
-  Handle(faults::kAddMember, [this](const Fault& f) { operator_.Add(f.node, f.lasts); });
-  Handle(faults::kRemoveMember, [this](const Fault& f) { operator_.Remove(f.node, f.lasts); });
-  Handle(faults::kMoveSlots,
-         [this](const Fault& f) { operator_.Move(f.amount, f.node, NodesOf(f), f.lasts); });
-  Handle(faults::kAskChange,
-         [this](const Fault& f) { operator_.AskFor(StepOf(f), f.amount, f.node, f.lasts); });
-  Handle(faults::kReplaceMachine, [world](const Fault& f) { ReplaceMachine(*world, f.node); });
-  Handle(faults::kReturnOldMachine, [world](const Fault& f) { ReturnOldMachine(*world, f.node); });
-  // Bits are flipped only where the store can detect the damage.
-  Handle(faults::kBitRot, [world](const Fault& f) {
-    const auto bits = static_cast<uint32_t>(f.amount);
-    if (world->options().store.repair) RotBesideLog(*world, f.node, bits);
-    RotDisk(*world, f.node, bits);
-  });
+  RegisterHandlers(*shards_, &FaultKindRow::shards);
 }
+
+StoreInjector::StoreInjector(OperatorDesk* desk, Procedures* procedures, FaultPlan plan)
+    : Injector(&desk->cluster(), std::move(plan)),
+      nodes_(new NodeTargets{{desk->cluster(), *this}, *desk, *procedures}) {
+  RegisterHandlers(*nodes_, &FaultKindRow::nodes);
+}
+
+StoreInjector::~StoreInjector() = default;
 
 bool StoreInjector::listens() const {
   return std::ranges::any_of(plan(), NeedsReports, &Fault::when);
@@ -42,10 +49,26 @@ void StoreInjector::Hear(const Report& report) {
   OnMilestone(event);
 }
 
+std::optional<std::string> StoreInjector::FindUnfinishedChange() const {
+  return shards_->changes.FindUnfinished();
+}
+
+void StoreInjector::OnApplied(const Fault& fault) {
+  if (shards_ != nullptr) return shards_->diagnosis.OnFault(fault);
+  if (Injects(fault.kind) && RowOfKind(fault.kind).nodes == nullptr)
+    nodes_->desk.cluster().status().Disturb();
+}
+
 void StoreInjector::EndFaults() {
-  stops_.KillAll();
-  world_->HealAll();
-  diagnosis_.OnHeal();
+  if (shards_ != nullptr) {
+    shards_->stops.KillAll();
+    shards_->world.HealAll();
+    shards_->diagnosis.OnHeal();
+  } else {
+    nodes_->simulation.HealAll();
+    nodes_->desk.OnHealed();
+    nodes_->mistakes.OnHealed();
+  }
 }
 
 }  // namespace paxosstore::sim

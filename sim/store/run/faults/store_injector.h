@@ -1,23 +1,30 @@
-// The Injector for a World. It adds the store's own faults, and keeps the oracles informed.
+// Carries out a fault plan at either level with the handlers of fault_table.cc, and keeps the
+// oracles informed.
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_INJECTOR_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_INJECTOR_H_
 
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "sim/lib/faults/injector.h"
 #include "sim/store/oracles/report.h"
-#include "sim/store/run/faults/diagnosis.h"
-#include "sim/store/run/faults/store_faults.h"
-#include "sim/store/shards/operator.h"
-#include "sim/store/shards/planned_stops.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
 
+class OperatorDesk;
+class Procedures;
+
 class StoreInjector final : public Injector {
  public:
+  // These constructors are for shards and for whole nodes. The pointers must outlive the injector.
   StoreInjector(World* world, FaultPlan plan);
+  StoreInjector(OperatorDesk* desk, Procedures* procedures, FaultPlan plan);
+  ~StoreInjector() override;
+
+  using Injector::NodesOf;
 
   // Returns true if the trigger of some planned fault can be seen only in the nodes' reports to the
   // oracles. The caller must then pass every report to Hear.
@@ -26,17 +33,16 @@ class StoreInjector final : public Injector {
   // event of that node.
   void Hear(const Report& report);
   // Describes a requested membership change that is not complete yet, or returns nullopt if there
-  // is none.
-  std::optional<std::string> FindUnfinishedChange() const { return operator_.FindUnfinished(); }
+  // is none. REQUIRES: the level is that of shards.
+  std::optional<std::string> FindUnfinishedChange() const;
 
  private:
-  void OnApplied(const Fault& fault) override { diagnosis_.OnFault(fault); }
+  void OnApplied(const Fault& fault) override;
   void EndFaults() override;
 
-  World* const world_;
-  Diagnosis diagnosis_{world_};
-  Operator operator_{world_};
-  PlannedStops stops_{world_};
+  // Exactly one of these is set.
+  const std::unique_ptr<ShardTargets> shards_;
+  const std::unique_ptr<NodeTargets> nodes_;
 };
 
 }  // namespace paxosstore::sim

@@ -3,8 +3,7 @@
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_PLANNER_H_
 
 #include <cstdint>
-#include <span>
-#include <string_view>
+#include <vector>
 
 #include "sim/lib/faults/planner.h"
 #include "sim/store/run/faults/fault_spec.h"
@@ -23,8 +22,12 @@ struct ClusterTraits {
   bool repair = false;
   // Whether disk damage may hit one node more than the cluster tolerates.
   bool majority_may_be_lost = false;
-  // The names from which faults of the kinds kProcedure and kMistake are drawn.
-  std::span<const std::string_view> procedures = {}, mistakes = {};
+};
+
+// The inputs and the progress of planning one family of the store.
+struct StorePlanner : FamilyPlanner {
+  const FaultSpec& spec;
+  const ClusterTraits& cluster;
 };
 
 // Draws the random faults that `spec` describes, and returns them sorted by time. The result is a
@@ -41,17 +44,13 @@ void PlanFaultsAtSteps(const FaultSpec& spec, const PlanFrame& frame, RandomStre
 // Returns the milestones that every busy node reaches after each of its starts.
 std::vector<Milestone> CommonMilestones();
 
-// Each of these functions appends to `family.plan` the events of one fault that lasts for `spell`.
-void PlanDoubleLoss(FamilyPlanner& family, const Spell& spell);
-void PlanReplacement(FamilyPlanner& family, const Spell& spell);
-
 // Each of these functions appends all faults of one family to `family.plan`. These families cannot
 // be planned one fault at a time, because they begin with special faults or their faults depend on
 // each other.
-void PlanAimedFaults(FamilyPlanner& family, const FaultSpec& spec);
-void PlanMemberChanges(FamilyPlanner& family, const ClusterTraits& cluster);
-void PlanCompetingChanges(FamilyPlanner& family, const ClusterTraits& cluster);
-void PlanArbitraryChanges(FamilyPlanner& family, const ClusterTraits& cluster);
+void PlanAimedFaults(StorePlanner& family);
+void PlanMemberChanges(StorePlanner& family);
+void PlanCompetingChanges(StorePlanner& family);
+void PlanArbitraryChanges(StorePlanner& family);
 
 }  // namespace paxosstore::sim
 

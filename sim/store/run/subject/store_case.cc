@@ -7,6 +7,7 @@
 #include "sim/lib/os/program.h"
 #include "sim/lib/shrink/minimise.h"
 #include "sim/lib/trace/story_text.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/subject/store_catalogue.h"
 
@@ -96,7 +97,7 @@ RunResult ResultOf(RunReport report) {
   result.performance = {report.network.sent, report.network.bytes, report.disks.syncs,
                         report.disks.bytes_written, report.client_latency};
   result.faults = std::move(report.faults);
-  for (const FaultKind& kind : kStoreFaultKinds) {
+  for (const FaultKind& kind : StoreFaultKinds()) {
     if (!Injects(kind)) result.faults.erase(std::string(kind.name()));
   }
   result.sometimes = std::move(report.sometimes);

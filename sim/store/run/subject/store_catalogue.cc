@@ -2,12 +2,12 @@
 
 #include "sim/store/oracles/node_fault.h"
 #include "sim/store/run/code_points.h"
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 
 namespace paxosstore::sim {
 
 Catalogue StoreCatalogue() {
-  Catalogue catalogue = CatalogueOf(kStoreFaultKinds, SometimesPoints());
+  Catalogue catalogue = CatalogueOf(StoreFaultKinds(), SometimesPoints());
   // The store's own kinds that damage no disk stop processes or change which of them are members.
   for (Catalogue::Kind& kind : catalogue.fault_kinds) {
     if (kind.family == kOtherFaults) kind.family = kProcessFaults;

@@ -1,6 +1,7 @@
 // What each kind of fault does to a world, when the injector carries it out.
 #include <gtest/gtest.h>
 
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/faults/store_injector.h"
 
 namespace paxosstore::sim {
@@ -127,8 +128,8 @@ TEST(Injector, APlannedStopFinishesAnOpenWriteAndPutsOffTheRestart) {
 
 TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
   FaultPlan plan;
-  for (size_t i = 0; i < std::size(kStoreFaultKinds); ++i) {
-    const FaultKind kind = kStoreFaultKinds[i];
+  for (size_t i = 0; i < StoreFaultKinds().size(); ++i) {
+    const FaultKind kind = StoreFaultKinds()[i];
     if (ExceedsPromise(kind) || NeedsWholeNodes(kind)) continue;
     plan.push_back({.at = At(static_cast<int64_t>(i + 1)),
                     .kind = kind,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/faults/store_planner.h"
 
 namespace paxosstore::sim {
@@ -12,9 +13,9 @@ constexpr PlanFrame kFrame{Instant{0}, Instant{Seconds(10).ns}, 3, {}};
 
 FaultSpec AllFamilies() {
   FaultSpec spec;
-  spec.crashes.every = spec.pauses.every = spec.partitions.every = spec.bad_links.every =
-      spec.clocks.every = spec.disk_stalls.every = spec.slow_disks.every = spec.sync_errors.every =
-          Milliseconds(300);
+  spec["crashes"].every = spec["pauses"].every = spec["partitions"].every =
+      spec["bad_links"].every = spec["clocks"].every = spec["disk_stalls"].every =
+          spec["slow_disks"].every = spec["sync_errors"].every = Milliseconds(300);
   return spec;
 }
 
@@ -40,7 +41,7 @@ TEST(Planner, NoFamilyNoFault) { EXPECT_TRUE(DrawPlan(1, {}, kFrame).empty()); }
 
 TEST(Planner, SwitchingAFamilyOffMovesNoDrawOfAnother) {
   FaultSpec fewer = AllFamilies();
-  fewer.crashes.every = {};
+  fewer["crashes"].every = {};
   const FaultPlan all = DrawPlan(1, AllFamilies(), kFrame);
   const FaultPlan some = DrawPlan(1, fewer, kFrame);
   EXPECT_FALSE(OfKind(all, faults::kCrash).empty());
@@ -65,18 +66,19 @@ TEST(Planner, PlansAreInOrderOfTimeAndFaultsBeginInsideTheFrame) {
 // Every family that has a rate, alone: what it plans is in its window and hits its nodes.
 TEST(Planner, AFamilyKeepsToItsWindowAndItsNodes) {
   FaultSpec spec;
-  for (FaultRate* rate : {&spec.crashes,     &spec.pauses,
-                          &spec.disk_stalls, &spec.slow_disks,
-                          &spec.sync_errors, &spec.bandwidth,
-                          &spec.slow_links,  &spec.connection_resets,
-                          &spec.read_errors, &spec.misreads,
-                          &spec.full_disks,  &spec.bit_rot,
-                          &spec.lost_writes, &spec.misdirected_writes,
-                          &spec.lost_tails,  &spec.lying_syncs,
-                          &spec.rollbacks,   &spec.wipes,
-                          &spec.lost_files,  &spec.zone_outages}) {
+  for (const char* family : {"crashes",     "pauses",
+                             "disk_stalls", "slow_disks",
+                             "sync_errors", "bandwidth",
+                             "slow_links",  "connection_resets",
+                             "read_errors", "misreads",
+                             "full_disks",  "bit_rot",
+                             "lost_writes", "misdirected_writes",
+                             "lost_tails",  "lying_syncs",
+                             "rollbacks",   "wipes",
+                             "lost_files",  "zone_outages"}) {
     spec = {};
-    *rate = {Milliseconds(100), Milliseconds(1), Milliseconds(2), Seconds(2), Seconds(4), 0b101};
+    spec[family] = {Milliseconds(100), Milliseconds(1), Milliseconds(2),
+                    Seconds(2),        Seconds(4),      0b101};
     const FaultPlan plan = DrawPlan(1, spec, kFrame);
     EXPECT_GT(plan.size(), 5u);
     for (const Fault& fault : plan) {
@@ -90,7 +92,8 @@ TEST(Planner, AFamilyKeepsToItsWindowAndItsNodes) {
 TEST(Planner, DamageStaysWithinAMinorityUnlessItMayBeAnywhere) {
   const PlanFrame frame{Instant{0}, Instant{Seconds(10).ns}, 5, {}};
   FaultSpec spec;
-  spec.bit_rot.every = spec.lost_writes.every = spec.misdirected_writes.every = Milliseconds(300);
+  spec["bit_rot"].every = spec["lost_writes"].every = spec["misdirected_writes"].every =
+      Milliseconds(300);
   for (const bool anywhere : {false, true}) {
     spec.damage_anywhere = anywhere ? Ratio{1, 1} : Ratio{};
     size_t most = 0;
@@ -104,7 +107,7 @@ TEST(Planner, DamageStaysWithinAMinorityUnlessItMayBeAnywhere) {
 }
 
 TEST(Planner, WhatExceedsThePromiseIsDamageAndBeginsSomething) {
-  for (const FaultKind kind : kStoreFaultKinds) {
+  for (const FaultKind kind : StoreFaultKinds()) {
     EXPECT_FALSE(ToString(kind).empty());
     EXPECT_TRUE(!ExceedsPromise(kind) || (DamagesStorage(kind) && Injects(kind))) << ToString(kind);
   }
@@ -135,7 +138,7 @@ TEST(Planner, NoPartitionPutsAllNodesOnOneSide) {
 
 TEST(Planner, DoubleLossesHitOnlyAsManyNodesAsTheFrameAllows) {
   FaultSpec spec;
-  spec.double_losses.every = Milliseconds(500);
+  spec["double_losses"].every = Milliseconds(500);
   spec.damage_anywhere = {};
   const auto count_victims = [&](uint32_t nodes, bool majority_may_be_lost) {
     PlanFrame frame = kFrame;

@@ -19,9 +19,9 @@ Scenario ManyFaults() {
   scenario.world.store.repair = true;
   scenario.storage_damage = true;
   FaultSpec& faults = scenario.faults;
-  for (FaultRate* rate :
-       {&faults.crashes, &faults.pauses, &faults.partitions, &faults.bad_links, &faults.sync_errors,
-        &faults.clocks, &faults.bandwidth, &faults.full_disks, &faults.misreads}) {
+  for (FaultRate* rate : {&faults["crashes"], &faults["pauses"], &faults["partitions"],
+                          &faults["bad_links"], &faults["sync_errors"], &faults["clocks"],
+                          &faults["bandwidth"], &faults["full_disks"], &faults["misreads"]}) {
     rate->every = Seconds(1);
   }
   scenario.fault_time = Seconds(3);
@@ -61,8 +61,8 @@ TEST_F(GuestsTest, SlotsMoveBetweenGuestsAndOthersAsWithoutGuests) {
   Scenario scenario = ManyFaults();
   scenario.world.nodes = 6;
   scenario.world.parts = 2;
-  scenario.faults.member_changes.every = Milliseconds(100);
-  scenario.faults.connection_resets.every = Milliseconds(300);
+  scenario.faults["member_changes"].every = Milliseconds(100);
+  scenario.faults["connection_resets"].every = Milliseconds(300);
   for (const uint32_t node : {1, 2, 4, 6}) Play(node);
   for (uint64_t seed = IsNightly() ? 1 : 3; seed <= 4; ++seed) {
     scenario.world.initial_members = seed < 4 ? 3 : 6;

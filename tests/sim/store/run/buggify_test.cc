@@ -16,8 +16,8 @@ Scenario ShortRun(Ratio buggify) {
   scenario.world.store.segment_bytes = 32 << 10;
   scenario.world.store.syncs_in_flight_max = 2;
   scenario.world.shard.anti_entropy_every = Milliseconds(100);
-  scenario.faults.crashes.every = Milliseconds(700);
-  scenario.faults.partitions.every = Milliseconds(500);
+  scenario.faults["crashes"].every = Milliseconds(700);
+  scenario.faults["partitions"].every = Milliseconds(500);
   scenario.workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 4;
   scenario.world.shard.kept_entries = 2;
   scenario.fault_time = Seconds(3);

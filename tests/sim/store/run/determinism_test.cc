@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/run.h"
 
 namespace paxosstore::sim {
@@ -11,14 +12,14 @@ Scenario AllFaults() {
   Scenario scenario;
   scenario.name = "all faults";
   scenario.world.store.segment_bytes = 64 << 10;
-  scenario.faults.crashes.every = Seconds(1);
-  scenario.faults.pauses.every = Seconds(2);
-  scenario.faults.partitions.every = Seconds(1);
-  scenario.faults.bad_links.every = Seconds(2);
-  scenario.faults.clocks.every = Seconds(2);
-  scenario.faults.disk_stalls.every = Seconds(2);
-  scenario.faults.slow_disks.every = Seconds(2);
-  scenario.faults.sync_errors.every = Seconds(2);
+  scenario.faults["crashes"].every = Seconds(1);
+  scenario.faults["pauses"].every = Seconds(2);
+  scenario.faults["partitions"].every = Seconds(1);
+  scenario.faults["bad_links"].every = Seconds(2);
+  scenario.faults["clocks"].every = Seconds(2);
+  scenario.faults["disk_stalls"].every = Seconds(2);
+  scenario.faults["slow_disks"].every = Seconds(2);
+  scenario.faults["sync_errors"].every = Seconds(2);
   scenario.fault_time = Seconds(3);
   scenario.swarm = true;
   return scenario;
@@ -26,14 +27,11 @@ Scenario AllFaults() {
 
 Scenario AllBearableFaults() {
   Scenario scenario = AllFaults();
-  FaultSpec& faults = scenario.faults;
-  for (FaultRate* rate :
-       {&faults.planned_stops, &faults.zone_outages, &faults.rings, &faults.flapping,
-        &faults.slow_links, &faults.bandwidth, &faults.corruption, &faults.connection_resets,
-        &faults.read_errors, &faults.misreads, &faults.full_disks, &faults.bit_rot,
-        &faults.lost_writes, &faults.misdirected_writes, &faults.lost_files,
-        &faults.one_way_links}) {
-    rate->every = Seconds(2);
+  for (const FaultFamilyRow& family : FaultFamilyRows()) {
+    const bool is_bearable =
+        family.effect == FaultEffect::kTransient || family.effect == FaultEffect::kDamage;
+    FaultRate& rate = scenario.faults[family.field];
+    if (is_bearable && family.only != Level::kNodes && !rate.on()) rate.every = Seconds(2);
   }
   scenario.swarm = false;
   scenario.storage_damage = true;
@@ -98,10 +96,10 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
   growing.world.nodes = 5;
   growing.world.initial_members = 3;
   growing.world.store.repair = true;
-  growing.faults.member_changes.every = Milliseconds(300);
+  growing.faults["member_changes"].every = Milliseconds(300);
   Scenario moving = growing;
   moving.world.parts = 2;
-  growing.faults.arbitrary_changes.every = Seconds(1);
+  growing.faults["arbitrary_changes"].every = Seconds(1);
   for (uint64_t seed = 0; seed <= 13; ++seed) {
     const RunReport report = RunScenario(seed == 0    ? growing
                                          : seed == 13 ? moving
@@ -110,7 +108,7 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
     EXPECT_FALSE(report.failure.has_value()) << seed << ": " << report.failure->what;
     AddCounts(report.faults, &sum);
   }
-  for (const FaultKind kind : kStoreFaultKinds) {
+  for (const FaultKind kind : StoreFaultKinds()) {
     EXPECT_EQ(CountOf(sum, kind.name()) > 0, !ExceedsPromise(kind) && !NeedsWholeNodes(kind))
         << ToString(kind);
   }
@@ -121,8 +119,8 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
 TEST(Run, AFailureIsAllowedOnlyWhereTheScenarioSaysSo) {
   Scenario scenario;
   scenario.fault_time = Seconds(3);
-  scenario.faults.crashes.every = Milliseconds(300);
-  scenario.faults.lying_syncs.every = Milliseconds(100);
+  scenario.faults["crashes"].every = Milliseconds(300);
+  scenario.faults["lying_syncs"].every = Milliseconds(100);
   scenario.faults.damage_anywhere = {1, 1};
   const RunReport strict = RunScenario(scenario, 1);
   ASSERT_TRUE(strict.failure.has_value());
@@ -138,8 +136,8 @@ TEST(Run, AFailureIsAllowedOnlyWhereTheScenarioSaysSo) {
 TEST(Run, DamageToAMajorityCostsProgressNothingElse) {
   Scenario scenario;
   scenario.fault_time = Seconds(2);
-  scenario.faults.crashes.every = Milliseconds(300);
-  scenario.faults.bit_rot.every = Milliseconds(100);
+  scenario.faults["crashes"].every = Milliseconds(300);
+  scenario.faults["bit_rot"].every = Milliseconds(100);
   scenario.faults.damage_anywhere = {1, 1};
   const RunReport report = RunScenario(scenario, 1);
   EXPECT_FALSE(report.failure.has_value()) << report.failure->what;
@@ -152,7 +150,7 @@ TEST(Swarm, SeedsDifferInClusterWorkloadAndFaults) {
   for (uint64_t seed = 1; seed <= 40; ++seed) {
     const Scenario drawn = DrawSwarm(AllFaults(), seed);
     (drawn.world.nodes == 3 ? three : five) = true;
-    (drawn.faults.crashes.on() ? crashes : none) = true;
+    (drawn.faults["crashes"].on() ? crashes : none) = true;
   }
   EXPECT_TRUE(three && five && crashes && none);
 }

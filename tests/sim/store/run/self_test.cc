@@ -28,7 +28,7 @@ RunReport HarshRun() {
   scenario.name = "harsh";
   scenario.world.link.reorder = {1, 5};
   scenario.world.link.reorder_delay_max = Milliseconds(5);
-  scenario.faults.crashes.every = Milliseconds(100);
+  scenario.faults["crashes"].every = Milliseconds(100);
   scenario.fault_time = Seconds(15);  // few crashes tear a page
   scenario.grace = Seconds(1);
   scenario.calm_time = Milliseconds(300);
@@ -61,7 +61,7 @@ TEST(Self, ACheckerThatSkipsReadsLetsAStaleReadPass) {
 TEST(Self, APlannerThatSparesANodeShowsInItsPlans) {
   EXPECT_TRUE(Notices(BugNamed("kPlannerSparesOneNode"), [] {
     FaultSpec spec;
-    spec.pauses.every = Milliseconds(20);
+    spec["pauses"].every = Milliseconds(20);
     const PlanFrame frame{Instant{0}, Instant{Seconds(10).ns}, 3, {}};
     std::set<NodeId> hit;
     for (const Fault& fault : DrawPlan(1, spec, frame)) hit.insert(fault.node);

@@ -12,7 +12,7 @@ namespace {
 Scenario Short() {
   Scenario scenario;
   scenario.name = "short";
-  scenario.faults.crashes.every = Milliseconds(300);
+  scenario.faults["crashes"].every = Milliseconds(300);
   scenario.fault_time = Seconds(2);
   scenario.grace = Seconds(1);
   scenario.calm_time = Milliseconds(500);

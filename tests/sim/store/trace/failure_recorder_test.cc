@@ -22,9 +22,9 @@ Scenario Crashes() {
   Scenario scenario;
   scenario.world.store.segment_bytes = 64 << 10;
   scenario.workload.objects = 3;
-  scenario.faults.crashes.every = Milliseconds(600);
-  scenario.faults.partitions.every = Milliseconds(900);
-  scenario.faults.bad_links.every = Seconds(1);
+  scenario.faults["crashes"].every = Milliseconds(600);
+  scenario.faults["partitions"].every = Milliseconds(900);
+  scenario.faults["bad_links"].every = Seconds(1);
   scenario.fault_time = Seconds(4);
   return scenario;
 }
@@ -137,7 +137,7 @@ TEST_F(Failures, AWrongHistoryMarksItsGuiltyOperationsAndExplains) {
 TEST_F(Failures, ExactlyOnceNamesItsOperationAndNoSingleEntry) {
   Scenario scenario = Crashes();
   scenario.workload.loss = {1, 10};
-  scenario.faults.crashes.every = Milliseconds(300);
+  scenario.faults["crashes"].every = Milliseconds(300);
   const Trace trace = Find(BugNamed("kRequestIdsForgottenAtRestart"), ExactlyOnce::kName, scenario);
   const TracedFailure& failure = *trace.failure;
   const auto guilty = Guilty(trace);

@@ -206,8 +206,8 @@ void ExpectAsInTheHistory(const TracedOperation& traced, const Operation& operat
 TEST(OperationRecorder, AllOperationsAreAsTheHistoryHasThemAndTheClientsCount) {
   Scenario scenario;
   scenario.workload.loss = {1, 20};
-  scenario.faults.crashes.every = Milliseconds(300);
-  scenario.faults.partitions.every = Milliseconds(300);
+  scenario.faults["crashes"].every = Milliseconds(300);
+  scenario.faults["partitions"].every = Milliseconds(300);
   scenario.fault_time = Seconds(3);
   for (uint64_t seed = 1; seed <= 3; ++seed) {
     Trace trace;

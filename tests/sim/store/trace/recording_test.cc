@@ -21,13 +21,13 @@ Scenario Swarm() {
   scenario.world.store.segment_bytes = 64 << 10;
   FaultSpec& faults = scenario.faults;
   for (FaultRate* rate :
-       {&faults.crashes,     &faults.zone_outages,      &faults.pauses,
-        &faults.partitions,  &faults.bad_links,         &faults.rings,
-        &faults.flapping,    &faults.slow_links,        &faults.bandwidth,
-        &faults.corruption,  &faults.connection_resets, &faults.clocks,
-        &faults.disk_stalls, &faults.slow_disks,        &faults.sync_errors,
-        &faults.read_errors, &faults.misreads,          &faults.full_disks,
-        &faults.bit_rot,     &faults.lost_writes,       &faults.misdirected_writes}) {
+       {&faults["crashes"],     &faults["zone_outages"],      &faults["pauses"],
+        &faults["partitions"],  &faults["bad_links"],         &faults["rings"],
+        &faults["flapping"],    &faults["slow_links"],        &faults["bandwidth"],
+        &faults["corruption"],  &faults["connection_resets"], &faults["clocks"],
+        &faults["disk_stalls"], &faults["slow_disks"],        &faults["sync_errors"],
+        &faults["read_errors"], &faults["misreads"],          &faults["full_disks"],
+        &faults["bit_rot"],     &faults["lost_writes"],       &faults["misdirected_writes"]}) {
     rate->every = Seconds(1);
   }
   scenario.fault_time = Seconds(2);

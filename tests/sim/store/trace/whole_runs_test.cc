@@ -20,15 +20,15 @@ Scenario Harsh() {
   scenario.name = "harsh";
   scenario.world.store.segment_bytes = 32 << 10;
   scenario.world.shard.resident_objects_max = 4;
-  scenario.faults.crashes.every = Milliseconds(700);
-  scenario.faults.pauses.every = Seconds(1);
-  scenario.faults.partitions.every = Milliseconds(500);
-  scenario.faults.bad_links.every = Milliseconds(500);
-  scenario.faults.corruption.every = Seconds(1);
-  scenario.faults.connection_resets.every = Milliseconds(300);
-  scenario.faults.bandwidth.every = Seconds(1);
-  scenario.faults.sync_errors.every = Seconds(1);
-  scenario.faults.disk_stalls.every = Seconds(1);
+  scenario.faults["crashes"].every = Milliseconds(700);
+  scenario.faults["pauses"].every = Seconds(1);
+  scenario.faults["partitions"].every = Milliseconds(500);
+  scenario.faults["bad_links"].every = Milliseconds(500);
+  scenario.faults["corruption"].every = Seconds(1);
+  scenario.faults["connection_resets"].every = Milliseconds(300);
+  scenario.faults["bandwidth"].every = Seconds(1);
+  scenario.faults["sync_errors"].every = Seconds(1);
+  scenario.faults["disk_stalls"].every = Seconds(1);
   scenario.workload.loss = {1, 50};
   scenario.fault_time = Seconds(3);
   scenario.grace = Seconds(1);
@@ -215,7 +215,7 @@ bool SameButForAMark(const Shown& told, const Shown& held) {
 // those that failed no sync, of which some pages come and others do not.
 TEST_P(WholeRun, ThePlatterIsWhatRecoveryFindsThere) {
   Scenario scenario = Harsh();
-  scenario.faults.sync_errors = {};
+  scenario.faults["sync_errors"] = {};
   size_t compared = 0;
   LookAtMoments(scenario, GetParam(), [&](World& world, const LastStates& last) {
     for (const NodeId node : world.nodes()) {

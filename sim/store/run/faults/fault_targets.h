@@ -1,0 +1,34 @@
+// The objects on which the handlers of faults act, at both levels and at each one.
+#ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_FAULT_TARGETS_H_
+#define PAXOSSTORE_SIM_STORE_RUN_FAULTS_FAULT_TARGETS_H_
+
+#include "sim/store/nodes/mistakes/mistakes.h"
+#include "sim/store/nodes/operator/procedures.h"
+#include "sim/store/run/faults/diagnosis.h"
+#include "sim/store/run/faults/store_injector.h"
+#include "sim/store/shards/operator.h"
+#include "sim/store/shards/planned_stops.h"
+
+namespace paxosstore::sim {
+
+struct FaultTargets {
+  Simulation& simulation;
+  StoreInjector& injector;  // A handler may build its fault from others with Injector::Begin.
+};
+
+struct ShardTargets : FaultTargets {
+  World& world;
+  Diagnosis diagnosis{&world};
+  Operator changes{&world};
+  PlannedStops stops{&world};
+};
+
+struct NodeTargets : FaultTargets {
+  OperatorDesk& desk;
+  Procedures& procedures;
+  Mistakes mistakes{&desk};
+};
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_RUN_FAULTS_FAULT_TARGETS_H_
