@@ -25,6 +25,13 @@ void Fail(const char* file, int line, const char* condition, const std::string& 
   FailWith(message);
 }
 
+void Fail(const char* file, int line, const char* condition) { Fail(file, line, condition, ""); }
+
+void Fail(const char* file, int line, const char* condition, const std::string& a,
+          const std::string& b) {
+  Fail(file, line, condition, a + " vs " + b);
+}
+
 void FailWith(const std::string& message) {
   if (handler_of_this_thread != nullptr) handler_of_this_thread(message);
   std::fprintf(stderr, "%s\n", message.c_str());

@@ -20,8 +20,12 @@ using CheckFailureHandler = void (*)(const std::string& message);
 CheckFailureHandler SetCheckFailureHandler(CheckFailureHandler handler);
 
 namespace internal_check {
-[[noreturn]] void Fail(const char* file, int line, const char* condition,
-                       const std::string& detail);
+// These functions build the message, so that each of the many checks compiles to one call.
+[[noreturn, gnu::cold]] void Fail(const char* file, int line, const char* condition);
+[[noreturn, gnu::cold]] void Fail(const char* file, int line, const char* condition,
+                                  const std::string& detail);
+[[noreturn, gnu::cold]] void Fail(const char* file, int line, const char* condition,
+                                  const std::string& a, const std::string& b);
 // Calls the failure handler with the complete `message` of a CHECK that has failed elsewhere.
 [[noreturn]] void FailWith(const std::string& message);
 
@@ -38,12 +42,19 @@ std::string Show(const T& value) {
     return "?";
   }
 }
+
+template <typename A, typename B>
+[[noreturn, gnu::cold, gnu::noinline]] void FailComparison(const char* file, int line,
+                                                           const char* condition, const A& a,
+                                                           const B& b) {
+  Fail(file, line, condition, Show(a), Show(b));
+}
 }  // namespace internal_check
 
 #define CHECK(condition)        \
   (static_cast<bool>(condition) \
        ? static_cast<void>(0)   \
-       : ::paxosstore::internal_check::Fail(__FILE__, __LINE__, #condition, std::string()))
+       : ::paxosstore::internal_check::Fail(__FILE__, __LINE__, #condition))
 
 // CHECK with a message: `detail` is anything convertible to std::string, evaluated only on failure.
 #define CHECK_MSG(condition, detail) \
@@ -51,15 +62,14 @@ std::string Show(const T& value) {
        ? static_cast<void>(0)        \
        : ::paxosstore::internal_check::Fail(__FILE__, __LINE__, #condition, (detail)))
 
-#define PAXOSSTORE_CHECK_OP(a, op, b)                                                           \
-  do {                                                                                          \
-    const auto& check_a = (a);                                                                  \
-    const auto& check_b = (b);                                                                  \
-    if (!(check_a op check_b)) {                                                                \
-      ::paxosstore::internal_check::Fail(__FILE__, __LINE__, #a " " #op " " #b,                 \
-                                         ::paxosstore::internal_check::Show(check_a) + " vs " + \
-                                             ::paxosstore::internal_check::Show(check_b));      \
-    }                                                                                           \
+#define PAXOSSTORE_CHECK_OP(a, op, b)                                                              \
+  do {                                                                                             \
+    const auto& check_a = (a);                                                                     \
+    const auto& check_b = (b);                                                                     \
+    if (!(check_a op check_b)) {                                                                   \
+      ::paxosstore::internal_check::FailComparison(__FILE__, __LINE__, #a " " #op " " #b, check_a, \
+                                                   check_b);                                       \
+    }                                                                                              \
   } while (false)
 
 #define CHECK_EQ(a, b) PAXOSSTORE_CHECK_OP(a, ==, b)

@@ -22,6 +22,6 @@
   if (!PAXOSSTORE_CONCAT(status_or_, __LINE__).ok()) {                  \
     return std::move(PAXOSSTORE_CONCAT(status_or_, __LINE__)).status(); \
   }                                                                     \
-  lhs = std::move(PAXOSSTORE_CONCAT(status_or_, __LINE__)).value()
+  lhs = *std::move(PAXOSSTORE_CONCAT(status_or_, __LINE__))
 
 #endif  // PAXOSSTORE_CORE_BASE_STATUS_MACROS_H_
