@@ -9,6 +9,5 @@ endif()
 macro(paxosstore_count_coverage)
   if(PAXOSSTORE_COVERAGE)
     add_compile_options(--coverage -Og)  # With more optimisation, lines are merged and their counts are wrong.
-    add_compile_definitions(PAXOSSTORE_COVERAGE)
   endif()
 endmacro()

@@ -1,9 +1,9 @@
 // BUGGIFY(kName): at this point the code may make a legal but rare choice.
 //
 // Examples are a tiny commit group, an early time-out, or a cleaner that starts at once. The store
-// must cope with them, but would meet them in one run of a million. In the simulation build
-// (PAXOSSTORE_PLANTED_BUGS defined, targets `*_planted`) each run activates some of the points. An
-// active point fires by chance at each visit. In every other build the macro is the constant false.
+// must cope with them, but would meet them in one run of a million. Each simulated run activates
+// some of the points, and an active point fires by chance at each visit. Outside the simulator the
+// macro tests one pointer and is false.
 // The store's points are listed in core/base/buggify.def. Every promise must hold with every
 // choice: a failure is a real one. Usage:
 //
@@ -34,16 +34,14 @@ namespace internal_buggify {
 // The object that decides which BUGGIFY points fire in this thread's simulation run. If it is null,
 // no point fires.
 inline constinit thread_local BuggifySource* source = nullptr;
-inline bool Fires(BuggifyPoint point) { return source != nullptr && source->Fires(point); }
+inline bool Fires(BuggifyPoint point) {
+  return __builtin_expect(source != nullptr, 0) && source->Fires(point);
+}
 }  // namespace internal_buggify
 
-#ifdef PAXOSSTORE_PLANTED_BUGS
 #define BUGGIFY(name)                     \
   (::paxosstore::internal_buggify::Fires( \
       ::paxosstore::NamedAfterConstant<::paxosstore::BuggifyPoint>(#name)))
-#else
-#define BUGGIFY(name) false
-#endif
 
 }  // namespace paxosstore
 

@@ -1,9 +1,9 @@
 // Planted bugs: deliberate mistakes in this code that the simulator must find.
 //
-// In every ordinary build `PLANTED_BUG(kName)` is the constant false, and the compiler removes the
-// code that it guards. In the test build (PAXOSSTORE_PLANTED_BUGS defined, targets `*_planted`) it
-// is true while the bug of that name is switched on for the run. The catalogue is
-// core/base/planted_bugs.def. The correct code comes first:
+// With the CMake option PAXOSSTORE_PLANTED_BUGS, `PLANTED_BUG(kName)` is true while the bug of that
+// name is switched on, which only the simulator and the tests can do. Without the option, as in the
+// packages, it is the constant false, and the compiler removes the code that it guards. The
+// catalogue is core/base/planted_bugs.def. The correct code comes first:
 //
 //   RULE(promised <= ballot, kAcceptIgnoresPromise)     a condition, which the bug takes for true
 //   TRIGGER(report.pending, kReadIgnoresPending)        a condition, which the bug takes for false
@@ -48,13 +48,10 @@ inline constinit thread_local BugState state;
 template <PlantedBug bug>
 bool IsOn() {
   state<bug>.reached = true;
-  return active == bug || state<bug>.in_group;
+  return __builtin_expect(active == bug || state<bug>.in_group, 0);
 }
 }  // namespace internal_planted_bug
-#endif
 
-// A coverage build has no planted bugs, so that their lines do not count as unreached.
-#if defined(PAXOSSTORE_PLANTED_BUGS) && !defined(PAXOSSTORE_COVERAGE)
 #define PLANTED_BUG(name) \
   (::paxosstore::internal_planted_bug::IsOn<::paxosstore::BugNamed(#name)>())
 #else

@@ -1,9 +1,8 @@
 // SOMETIMES(kName): some run of a campaign must reach this rare branch.
 //
 // A campaign counts how often each point was passed, and names those that never were: no oracle has
-// checked what no run reaches. In the simulation build (PAXOSSTORE_PLANTED_BUGS defined, targets
-// `*_planted`) a point is counted; in every other build it is nothing. It never affects a
-// decision. core/base/sometimes.def describes each point. Usage:
+// checked what no run reaches. Outside the simulator a point only tests one pointer. It never
+// affects a decision. core/base/sometimes.def describes each point. Usage:
 //
 //   if (slot->sequence == id.sequence) {
 //     SOMETIMES(kRepeatAnswered);
@@ -33,18 +32,14 @@ inline void Reach(RareBranch branch) {
 }
 }  // namespace internal_sometimes
 
-#ifdef PAXOSSTORE_PLANTED_BUGS
 #define SOMETIMES(name)                     \
   (::paxosstore::internal_sometimes::Reach( \
       ::paxosstore::NamedAfterConstant<::paxosstore::RareBranch>(#name)))
-#define SOMETIMES_IF(condition, name) \
-  (static_cast<bool>(condition) ? SOMETIMES(name) : static_cast<void>(0))
-#else
-#define SOMETIMES(name) static_cast<void>(0)
-// SOMETIMES_IF counts the point `name` if `condition` is true. Outside the simulation build, as
-// here, the condition is not evaluated.
-#define SOMETIMES_IF(condition, name) static_cast<void>(sizeof((condition)))
-#endif
+// SOMETIMES_IF counts the point `name` if `condition` is true. Outside the simulator the condition
+// is not evaluated.
+#define SOMETIMES_IF(condition, name)                                                 \
+  (::paxosstore::internal_sometimes::sink != nullptr && (condition) ? SOMETIMES(name) \
+                                                                    : static_cast<void>(0))
 
 }  // namespace paxosstore
 

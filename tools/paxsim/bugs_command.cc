@@ -183,13 +183,15 @@ absl::StatusOr<bool> WriteBugDocument(const BugsFlags& flags) {
   return true;
 }
 
-int Execute(const BugsFlags& flags, const Invocation& invocation) {
+int Execute(const BugsFlags& flags) {
   if (flags.list) {
     PrintCatalogue();
     return kPassed;
   }
   const bool measures = flags.document.empty();
-  if (measures && !sim::PlantedBugsAreCompiledIn()) return HandOverToPlanted(invocation);
+  if (const absl::Status has = RequirePlantedBugs("bugs"); measures && !has.ok()) {
+    return Refuse(has);
+  }
   const absl::StatusOr<bool> passed = measures ? MeasureBugs(flags) : WriteBugDocument(flags);
   if (!passed.ok()) return Refuse(passed.status());
   return *passed ? kPassed : kFailureFound;
@@ -197,7 +199,25 @@ int Execute(const BugsFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddBugs(const CliCommand& app, const Invocation& invocation) {
+absl::Status RequirePlantedBugs(const std::string& source) {
+  if (sim::PlantedBugsAreCompiledIn()) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      source +
+      ": this paxsim contains no planted bugs; `tools/build dev paxsim` builds one that does");
+}
+
+std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source) {
+  if (bug.empty()) return std::nullopt;
+  if (const absl::Status has = RequirePlantedBugs(source); !has.ok()) return Refuse(has);
+  const auto info = sim::FindPlantedBug(bug);
+  if (!info.has_value()) {
+    return Refuse(source + ": no planted bug is called " + bug + "; see `bugs --list`");
+  }
+  sim::ActivatePlantedBug(info->bug);
+  return std::nullopt;
+}
+
+void AddBugs(const CliCommand& app) {
   const auto flags = std::make_shared<BugsFlags>();
   const CliCommand bugs =
       app.Add("bugs",
@@ -232,7 +252,7 @@ void AddBugs(const CliCommand& app, const Invocation& invocation) {
   bugs.Text("--document", &flags->document,
             "Instead of searching, write the page about all planted bugs; -: print it");
   bugs.Flag("--list", &flags->list, "List all planted bugs");
-  bugs.Runs([flags, invocation] { return Execute(*flags, invocation); });
+  bugs.Runs([flags] { return Execute(*flags); });
 }
 
 }  // namespace paxosstore::paxsim

@@ -13,32 +13,24 @@
 
 namespace paxosstore::paxsim {
 
-// How this program was called. `program` is its name in printed replay commands. `argv` is kept for
-// restarting as paxsim_planted, the build that contains the planted (deliberate) bugs.
-struct Invocation {
-  std::string program;
-  char** argv;
-};
-
-void AddReal(const CliCommand& app, const Invocation& invocation);
+// `program` is the name of this program in the commands that it prints.
+void AddReal(const CliCommand& app, const std::string& program);
 void AddCalibrate(const CliCommand& app);
-void AddBugs(const CliCommand& app, const Invocation& invocation);
+void AddBugs(const CliCommand& app);
 void AddCheck(const CliCommand& app);
-void AddExplore(const CliCommand& app, const Invocation& invocation);
+void AddExplore(const CliCommand& app, const std::string& program);
 
 // Implements `paxsim replay` for a schedule (a sequence of moves) that `paxsim explore` has stored,
 // and returns the exit code. `path` ends in .schedule.textproto.
-int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation& invocation);
+int ReplaySchedule(const std::string& path, TraceOutput& trace, const std::string& program);
 
-// Replaces this process with paxsim_planted, the build with planted bugs, from the same directory
-// and with the same arguments. Returns only if this fails, with the exit code.
-int HandOverToPlanted(const Invocation& invocation);
+// Returns an error that begins with `source` if this binary has no planted bugs.
+absl::Status RequirePlantedBugs(const std::string& source);
 
 // Activates the planted (deliberate) bug named `bug`, unless the name is empty, and returns
-// nullopt. If this binary has no planted bugs, replaces the process with paxsim_planted. Returns an
-// exit code if that fails or the name is unknown. `source` is the prefix of the error message.
-std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source,
-                               const Invocation& invocation);
+// nullopt. Returns an exit code if the name is unknown or this binary has no planted bugs.
+// `source` is the prefix of the error message.
+std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source);
 
 }  // namespace paxosstore::paxsim
 

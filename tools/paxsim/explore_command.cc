@@ -29,10 +29,10 @@ std::string ProgressText(const sim::Exploration& so_far, double seconds) {
                          reports::Count(per_minute, "state"));
 }
 
-int Store(const ExploreFlags& flags, sim::Schedule schedule, const Invocation& invocation) {
+int Store(const ExploreFlags& flags, sim::Schedule schedule, const std::string& program) {
   schedule = sim::Shorten(std::move(schedule));
   const std::string what = schedule.failure.oracle + ": " + schedule.failure.what;
-  const std::string replay = ShellQuoted(invocation.program) + " replay " + ShellQuoted(flags.out);
+  const std::string replay = ShellQuoted(program) + " replay " + ShellQuoted(flags.out);
   std::printf("%s\n\n", what.c_str());
   for (size_t i = 0; i < schedule.moves.size(); ++i) {
     std::printf("%3zu  %s\n", i + 1, schedule.moves[i].c_str());
@@ -43,7 +43,7 @@ int Store(const ExploreFlags& flags, sim::Schedule schedule, const Invocation& i
   return kFailureFound;
 }
 
-int Execute(const ExploreFlags& flags, const Invocation& invocation) {
+int Execute(const ExploreFlags& flags, const std::string& program) {
   if (flags.world.writers + flags.world.readers > flags.world.replicas ||
       (flags.world.replicas % 2 == 0 && flags.world.changes() == 0))
     return Refuse("--replicas: 1, 3 or 5, and as many as --writers and --readers at least");
@@ -59,7 +59,7 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
   if (flags.world.agrees && flags.world.lost_disks > 0 && flags.world.MembersIn(0).count() == 1)
     return Refuse(
         "--lost-disks: a single initial member does not start without its disk; lower --added");
-  if (const auto code = SwitchBugOn(flags.bug, "--bug", invocation)) return *code;
+  if (const auto code = SwitchBugOn(flags.bug, "--bug")) return *code;
   ProgressLine progress(sim::HostConsole(), sim::HostClock(), Seconds(10));
   const sim::Exploration found = sim::Explore(flags.world, [&](const sim::Exploration& so_far) {
     if (progress.IsDue()) progress.Show(ProgressText(so_far, progress.elapsed()));
@@ -67,7 +67,7 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
   });
   progress.Clear();
   if (found.failure.has_value()) {
-    return Store(flags, {flags.world, flags.bug, found.path, *found.failure}, invocation);
+    return Store(flags, {flags.world, flags.bug, found.path, *found.failure}, program);
   }
   const std::string states = reports::Count(found.states, "state");
   if (found.complete) {
@@ -88,15 +88,15 @@ int Execute(const ExploreFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation& invocation) {
+int ReplaySchedule(const std::string& path, TraceOutput& trace, const std::string& program) {
   const absl::StatusOr<sim::Schedule> stored = scenarios::LoadSchedule(path);
   if (!stored.ok()) return Refuse(stored.status());
-  if (const auto code = SwitchBugOn(stored->bug, path + ": bug", invocation)) return *code;
+  if (const auto code = SwitchBugOn(stored->bug, path + ": bug")) return *code;
   sim::Trace* recording = nullptr;
   if (!trace.Prepare(&recording)) return kBadUsage;
   std::string impossible;
   const std::optional<sim::Failure> failure = sim::Play(*stored, &impossible, recording);
-  if (!trace.Write(ShellQuoted(invocation.program) + " replay " + ShellQuoted(path))) {
+  if (!trace.Write(ShellQuoted(program) + " replay " + ShellQuoted(path))) {
     return kBadUsage;
   }
   if (failure.has_value()) {
@@ -109,7 +109,7 @@ int ReplaySchedule(const std::string& path, TraceOutput& trace, const Invocation
   return kPassed;
 }
 
-void AddExplore(const CliCommand& app, const Invocation& invocation) {
+void AddExplore(const CliCommand& app, const std::string& program) {
   const auto flags = std::make_shared<ExploreFlags>();
   const CliCommand explore =
       app.Add("explore",
@@ -162,7 +162,7 @@ void AddExplore(const CliCommand& app, const Invocation& invocation) {
   explore.Text("--bug", &flags->bug, "Run with this planted bug (`paxsim bugs --list`)");
   explore.Number("--states-max", &flags->states_max, "Stop after about this many states", 1);
   explore.Text("--out", &flags->out, "Write a schedule that breaks a promise to this file");
-  explore.Runs([flags, invocation] { return Execute(*flags, invocation); });
+  explore.Runs([flags, program] { return Execute(*flags, program); });
 }
 
 }  // namespace paxosstore::paxsim

@@ -25,11 +25,10 @@ int main(int argc, char** argv) {
     return paxosstore::RunPaxosstored(system, flags, "simulated");
   };
   paxosstore::sim::SetNodePrograms({paxosstored, paxosstore::admin::RunPaxosctl});
-  const Invocation invocation{argv[0], argv};
-  StoreHooks hooks(invocation);
-  const Program program{invocation.program, &hooks.subject(), &hooks};
+  StoreHooks hooks(argv[0]);
+  const Program program{argv[0], &hooks.subject(), &hooks};
   AddRun(line, program);
-  AddReal(line, invocation);
+  AddReal(line, argv[0]);
   AddCalibrate(line);
   AddCampaign(line, program);
   AddMerge(line, program);
@@ -38,8 +37,8 @@ int main(int argc, char** argv) {
   AddShrink(line, program);
   AddWhy(line, program);
   AddDebug(line, program);
-  AddBugs(line, invocation);
-  AddExplore(line, invocation);
+  AddBugs(line);
+  AddExplore(line, argv[0]);
   AddCheck(line);
   line.Footer(
       "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file, 3 undecided "

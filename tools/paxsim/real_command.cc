@@ -61,10 +61,10 @@ std::string MakeFolder(const std::string& wanted) {
 
 std::string DefaultBinary() { return fs::absolute(ProgramBeside("paxosstored")).string(); }
 
-std::string RepeatCommand(const Invocation& invocation, const std::string& path,
+std::string RepeatCommand(const std::string& program, const std::string& path,
                           const RealFlags& flags) {
-  std::string command = ShellQuoted(invocation.program) + " real " + ShellQuoted(path) +
-                        " --seed " + std::to_string(flags.seed);
+  std::string command =
+      ShellQuoted(program) + " real " + ShellQuoted(path) + " --seed " + std::to_string(flags.seed);
   if (flags.options.binary != DefaultBinary()) {
     command += " --binary " + ShellQuoted(flags.options.binary);
   }
@@ -126,7 +126,7 @@ int WriteReport(const RealFlags& flags, const RealCampaign& campaign) {
   return kPassed;
 }
 
-int Execute(RealFlags& flags, const Invocation& invocation) {
+int Execute(RealFlags& flags, const std::string& program) {
   const absl::StatusOr<NamedScenario> named = ReadScenario(flags.scenario);
   if (!named.ok()) return GiveUp(named.status());
   if (flags.options.binary.empty()) flags.options.binary = DefaultBinary();
@@ -137,7 +137,7 @@ int Execute(RealFlags& flags, const Invocation& invocation) {
   flags.options.preloaded = ProgramBeside("paxsim-machine.so");
   const std::string folder = flags.folder;
   const uint64_t first = flags.seed;
-  std::string all = RepeatCommand(invocation, named->path, flags);
+  std::string all = RepeatCommand(program, named->path, flags);
   if (flags.seeds > 1) all += " --seeds " + std::to_string(flags.seeds);
   RealCampaign campaign(*named, first, flags.seeds, all);
   int worst = kPassed;
@@ -145,7 +145,7 @@ int Execute(RealFlags& flags, const Invocation& invocation) {
     if (!folder.empty() && flags.seeds > 1) {
       flags.folder = folder + "/seed-" + std::to_string(flags.seed);
     }
-    const std::string repeat = RepeatCommand(invocation, named->path, flags);
+    const std::string repeat = RepeatCommand(program, named->path, flags);
     const int code = RunSeed(flags, *named, repeat, &campaign);
     if (worst != kFailureFound && code != kPassed) worst = code;
     if (code == kBadUsage || code > kUndecided) break;
@@ -156,7 +156,7 @@ int Execute(RealFlags& flags, const Invocation& invocation) {
 
 }  // namespace
 
-void AddReal(const CliCommand& app, const Invocation& invocation) {
+void AddReal(const CliCommand& app, const std::string& program) {
   const auto flags = std::make_shared<RealFlags>();
   const CliCommand real = app.Add(
       "real",
@@ -187,7 +187,7 @@ void AddReal(const CliCommand& app, const Invocation& invocation) {
   real.Text("--out", &flags->out,
             "Write report.html, junit.xml and summary.json to this directory, as a campaign does");
   real.Footer(kAboutReal);
-  real.Runs([flags, invocation] { return Execute(*flags, invocation); });
+  real.Runs([flags, program] { return Execute(*flags, program); });
 }
 
 }  // namespace paxosstore::paxsim

@@ -61,9 +61,6 @@ void StoreHooks::AddCampaignFlags(const CliCommand& campaign) {
   campaign.Text(
       "--bug", &flags_.bug,
       "Run all seeds with this planted bug, to see a campaign that fails (`paxsim bugs --list`)");
-  campaign.Flag("--plain", &plain_,
-                "Run exactly the object files of the real node: without rare choices (--buggify), "
-                "and without counting rare branches");
 }
 
 void StoreHooks::AddShrinkFlags(const CliCommand& shrink, const Argument& seed) {
@@ -76,35 +73,23 @@ std::vector<std::string> StoreHooks::FlagsToRepeat(Command command) const {
   const auto add = [&arguments](const char* flag, const std::string& value) {
     if (!value.empty()) arguments.insert(arguments.end(), {flag, value});
   };
-  if (command == Command::kCampaign) {
-    if (canary_one_in_ != kCanaryOneInByDefault) add("--canary", std::to_string(canary_one_in_));
-    if (plain_) arguments.push_back("--plain");
+  if (command == Command::kCampaign && canary_one_in_ != default_canary_one_in_) {
+    add("--canary", std::to_string(canary_one_in_));
   }
-  add("--buggify", command == Command::kCampaign ? flags_.buggify : BuggifyOfRuns());
+  add("--buggify", flags_.buggify);
   add("--bug", flags_.bug);
   for (const std::string& guest : flags_.guests) add("--guest", guest);
   return arguments;
 }
 
-std::optional<int> StoreHooks::Begin(Command command) {
-  if (plain_ && !flags_.bug.empty()) {
-    return Refuse("--bug: the binary that --plain uses contains no planted bugs");
-  }
-  // Campaigns run in paxsim_planted, so a seed that they report must be shrunk in that binary too.
-  if (command != Command::kRun && !plain_ && !sim::PlantedBugsAreCompiledIn()) {
-    return HandOverToPlanted(invocation_);
-  }
-  subject_.set_flags({BuggifyOfRuns(), flags_.bug, flags_.guests});
-  return SwitchBugOn(flags_.bug, "--bug", invocation_);
+std::optional<int> StoreHooks::Begin(Command) {
+  subject_.set_flags({flags_.buggify, flags_.bug, flags_.guests});
+  return SwitchBugOn(flags_.bug, "--bug");
 }
 
-std::optional<int> StoreHooks::Prepare(const sim::Case& scenario, uint64_t seed,
+std::optional<int> StoreHooks::Prepare(const sim::Case& scenario, uint64_t,
                                        const std::string& source) {
-  const sim::StoreCase& store = sim::StoreCase::Of(scenario);
-  if (!sim::PlantedBugsAreCompiledIn() && sim::UsesBuggify(store.scenario(), seed)) {
-    return HandOverToPlanted(invocation_);
-  }
-  return SwitchBugOn(store.bug(), source + ": bug", invocation_);
+  return SwitchBugOn(sim::StoreCase::Of(scenario).bug(), source + ": bug");
 }
 
 std::optional<CommandHooks::ShownRun> StoreHooks::Show(const sim::Case& scenario, uint64_t seed,
@@ -143,21 +128,17 @@ void StoreHooks::CompleteTrace(sim::Trace* trace) const {
 }
 
 absl::Status StoreHooks::CompleteCampaign(CampaignPlan* plan, CampaignHeader* header) {
-  if (plain_ && header->require_sometimes) {
-    return absl::InvalidArgumentError("--require-sometimes: nothing is counted with --plain");
-  }
   sim::Guests tried;
   RETURN_IF_ERROR(SetGuests(flags_.guests, &tried));
   header->unjudged = tried.Unjudged();
-  header->settings = {{"--buggify", BuggifyOfRuns()},
+  header->settings = {{"--buggify", flags_.buggify},
                       {"--bug", flags_.bug},
-                      {"--guest", GuestsWithDigests(flags_.guests)},
-                      {"--plain", plain_ ? "given" : ""}};
-  header->counts_rare_branches = !plain_;
+                      {"--guest", GuestsWithDigests(flags_.guests)}};
   header->catalogue = sim::StoreCatalogue();
   header->catalogue.canaries = CanaryCatalogue();
   header->canary_one_in = canary_one_in_;
   if (canary_one_in_ == 0) return absl::OkStatus();
+  RETURN_IF_ERROR(RequirePlantedBugs("--canary"));
   absl::StatusOr<NamedScenario> swarm = ReadScenario(kCanaryScenario);
   if (!swarm.ok()) {
     return absl::NotFoundError(std::string(swarm.status().message()) +
@@ -174,7 +155,7 @@ std::optional<int> StoreHooks::ReplayOtherFile(const std::string& file, bool in_
   if (in_words || dump_.wanted()) {
     return Refuse(file + ": a schedule already lists what happens, move by move: read the file");
   }
-  return ReplaySchedule(file, trace, invocation_);
+  return ReplaySchedule(file, trace, program_);
 }
 
 std::optional<int> StoreHooks::ShrinkOtherFile(const std::string& file) {

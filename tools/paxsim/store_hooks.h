@@ -1,5 +1,5 @@
 // What the store adds to the general commands: planted bugs and canaries, buggify points, guests,
-// dumps, histories, schedules, and the hand-over to paxsim_planted.
+// dumps, histories and schedules.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_STORE_HOOKS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_STORE_HOOKS_H_
 
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/store/run/bugs/canary.h"
+#include "sim/store/run/planted.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/dump_output.h"
 #include "tools/paxsim/history_output.h"
@@ -21,7 +22,7 @@ namespace paxosstore::paxsim {
 // A process executes one command, so the commands share the variables of their flags.
 class StoreHooks final : public CommandHooks {
  public:
-  explicit StoreHooks(Invocation invocation) : invocation_(std::move(invocation)) {}
+  explicit StoreHooks(std::string program) : program_(std::move(program)) {}
 
   // Returns the subject, to which Begin passes the flags.
   const StoreSubject& subject() const { return subject_; }
@@ -45,14 +46,12 @@ class StoreHooks final : public CommandHooks {
   std::optional<int> ShrinkOtherFile(const std::string& file) override;
 
  private:
-  // Returns the chance of buggify points that the runs get; --plain turns them off.
-  std::string BuggifyOfRuns() const { return plain_ ? "0" : flags_.buggify; }
-
-  const Invocation invocation_;
+  const std::string program_;
   StoreSubject subject_;
   CaseFlags flags_;
-  bool plain_ = false;
-  uint64_t canary_one_in_ = kCanaryOneInByDefault;
+  const uint64_t default_canary_one_in_ =
+      sim::PlantedBugsAreCompiledIn() ? kCanaryOneInByDefault : 0;
+  uint64_t canary_one_in_ = default_canary_one_in_;
   DumpOutput dump_;
   HistoryFlags history_flags_;
   std::optional<sim::RecordedHistory> history_;  // of the run of Show, if --history was given

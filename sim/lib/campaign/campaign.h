@@ -32,7 +32,6 @@ struct CanaryPlan {
   std::string bug;  // a name from Catalogue::canaries
   sim::NamedCase scenario;
   std::vector<std::string> flags;  // the flags of `run` that activate the bug
-  std::string binary;              // the binary that contains the bug; empty: the running one
 };
 
 struct CampaignPlan {
@@ -52,7 +51,7 @@ struct CampaignPlan {
   // To check determinism, one in this many seeds of each scenario runs a second time, in another
   // process (other_process.h). Both runs must be equal. 0 disables reruns.
   uint64_t rerun_one_in = 0;
-  // The binary that repeats a run for the determinism check; empty: Case::SecondBinary.
+  // The binary that repeats a run for the determinism check; empty: the running one.
   std::string rerun_with;
   // A run continues past each violation that contains one of these texts (--continue-past).
   std::vector<std::string> continue_past;

@@ -9,9 +9,7 @@
 #include <vector>
 
 #include "core/base/shell_quoted.h"
-#include "sim/lib/campaign/exit_codes.h"
 #include "sim/lib/campaign/other_process.h"
-#include "sim/lib/os/program.h"
 
 namespace paxosstore::paxsim {
 namespace {
@@ -31,7 +29,7 @@ uint64_t CpuMicroseconds() {
 CanaryPlan AssignmentOf(const CampaignPlan& plan, uint64_t seed) {
   std::optional<CanaryPlan> canary = plan.canary_of ? plan.canary_of(seed) : std::nullopt;
   if (canary.has_value()) return *std::move(canary);
-  return {"", ScenarioOfSeed(plan, seed), plan.run_flags, ""};
+  return {"", ScenarioOfSeed(plan, seed), plan.run_flags};
 }
 
 std::string ReplayOf(const CampaignPlan& plan, const CanaryPlan& assignment, uint64_t seed) {
@@ -51,24 +49,6 @@ void CheckDeterminism(const CampaignPlan& plan, const CanaryPlan& assignment,
   run->failure = sim::Failure{"determinism", *difference, {first.ended_at, first.events}};
   run->replay = " --check-determinism";  // The suffix of the replay command.
   if (!plan.rerun_with.empty()) run->replay += " --rerun-with " + ShellQuoted(plan.rerun_with);
-}
-
-// Runs a canary in the binary that contains its bug. The exit code shows
-// whether the bug was found.
-sim::RunRecord RunCanaryBeside(const CanaryPlan& assignment, uint64_t seed) {
-  sim::RunRecord run;
-  run.seed = seed;
-  run.scenario = assignment.scenario.path;
-  run.canary = assignment.bug;
-  std::vector<std::string> arguments = {"run", run.scenario, "--seed", std::to_string(seed)};
-  arguments.insert(arguments.end(), assignment.flags.begin(), assignment.flags.end());
-  const absl::StatusOr<ProcessOutcome> outcome = RunProgram(assignment.binary, arguments);
-  if (outcome.ok() && outcome->exit_code == kFailureFound) {
-    run.failure = sim::Failure{"found by the other build", outcome->output, {}};
-  } else if (!outcome.ok() && !absl::IsNotFound(outcome.status())) {
-    run.failure = sim::Failure{kProcessDied, std::string(outcome.status().message()), {}};
-  }
-  return run;
 }
 
 // Returns the first of `texts` that `failure` contains, as in Judge::ContinuePast, or "".
@@ -106,23 +86,18 @@ sim::RunRecord RecordOf(const sim::RunResult& result, uint64_t seed, const std::
 sim::RunRecord RunOne(const CampaignPlan& plan, uint64_t seed) {
   const CanaryPlan assignment = AssignmentOf(plan, seed);
   const uint64_t before = CpuMicroseconds();
-  sim::RunRecord run;
-  if (!assignment.binary.empty()) {
-    run = RunCanaryBeside(assignment, seed);
-  } else {
-    sim::RunSettings settings;
-    if (assignment.bug.empty()) settings.continue_past = plan.continue_past;
-    const sim::RunResult result = assignment.scenario.scenario->Run(seed, settings);
-    run = RecordOf(result, seed, assignment.scenario.path);
-    run.canary = assignment.bug;
-    run.cpu_us = CpuMicroseconds() - before;
-    if (result.allowed_failure.has_value()) {
-      run.known_failure = MatchingText(*result.allowed_failure, settings.continue_past);
-      if (!run.known_failure.empty()) run.allowed_failure.clear();
-    }
-    if (IsRerunSeed(plan, seed) && !run.failure.has_value() && run.canary.empty()) {
-      CheckDeterminism(plan, assignment, settings, result, &run);
-    }
+  sim::RunSettings settings;
+  if (assignment.bug.empty()) settings.continue_past = plan.continue_past;
+  const sim::RunResult result = assignment.scenario.scenario->Run(seed, settings);
+  sim::RunRecord run = RecordOf(result, seed, assignment.scenario.path);
+  run.canary = assignment.bug;
+  run.cpu_us = CpuMicroseconds() - before;
+  if (result.allowed_failure.has_value()) {
+    run.known_failure = MatchingText(*result.allowed_failure, settings.continue_past);
+    if (!run.known_failure.empty()) run.allowed_failure.clear();
+  }
+  if (IsRerunSeed(plan, seed) && !run.failure.has_value() && run.canary.empty()) {
+    CheckDeterminism(plan, assignment, settings, result, &run);
   }
   if (run.failure.has_value()) run.replay.insert(0, ReplayOf(plan, assignment, seed));
   return run;

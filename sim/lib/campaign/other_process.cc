@@ -48,10 +48,9 @@ class TemporaryFile {
   fs::path path_;
 };
 
-std::string OtherBuild(const SeedRun& run) {
-  const std::string chosen = run.scenario.scenario->SecondBinary(run.seed);
+std::string RunningBinary() {
   std::error_code ignored;
-  return chosen.empty() ? fs::read_symlink("/proc/self/exe", ignored).string() : chosen;
+  return fs::read_symlink("/proc/self/exe", ignored).string();
 }
 
 // Runs `program` and returns the trace hash that it prints. `passed` is the hash of the run that
@@ -76,7 +75,7 @@ absl::StatusOr<uint64_t> AskHash(const std::string& program,
 
 std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run,
                                                     const std::string& program) {
-  const std::string other = program.empty() ? OtherBuild(run) : program;
+  const std::string other = program.empty() ? RunningBinary() : program;
   std::vector<std::string> arguments = {"run", run.scenario.path, "--seed",
                                         std::to_string(run.seed)};
   arguments.insert(arguments.end(), run.flags.begin(), run.flags.end());

@@ -22,7 +22,7 @@ struct SeedRun {
 };
 
 // Checks determinism by repeating `run` with the binary `program` in another process. If `program`
-// is empty, Case::SecondBinary chooses it.
+// is empty, the running binary repeats it.
 // Returns nullopt if the traces are equal. Otherwise returns the first difference, or the reason
 // why the traces could not be compared.
 std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run, const std::string& program);

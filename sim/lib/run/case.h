@@ -35,9 +35,6 @@ class Case {
   // Returns how many seeds a campaign gives this case for each seed that it gives to a case whose
   // weight is 0.
   virtual uint32_t campaign_weight() const { return 0; }
-  // Returns the path of the binary that repeats the run with this seed to check determinism. An
-  // empty path stands for the running binary.
-  virtual std::string SecondBinary(uint64_t /*seed*/) const { return ""; }
   // Returns the name of an actor of the run with this seed, for FirstDifference.
   virtual std::string NameOfActor(uint64_t /*seed*/, ActorId actor) const {
     return "actor " + std::to_string(actor.value());

@@ -24,7 +24,7 @@ std::span<const PlantedBugInfo> PlantedBugs();
 // Returns the name and description of a planted bug. REQUIRES: `bug` is not kNone.
 const PlantedBugInfo& InfoOf(PlantedBug bug);
 std::optional<PlantedBugInfo> FindPlantedBug(std::string_view name);
-// Returns true if this binary contains the planted bugs, as the *_planted targets do.
+// Returns true if this binary contains the planted bugs (CMake option PAXOSSTORE_PLANTED_BUGS).
 bool PlantedBugsAreCompiledIn();
 // Makes `bug` the active planted bug of this thread; kNone activates none. REQUIRES:
 // PlantedBugsAreCompiledIn(), or `bug` is kNone.

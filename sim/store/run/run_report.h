@@ -63,7 +63,6 @@ struct RunReport {
   // How often each buggify point made its rare but legal choice.
   Counts buggify;
   // How often the run reached each rare branch (a code location listed in core/base/sometimes.def).
-  // All counts are 0 unless PlantedBugsAreCompiledIn().
   Counts sometimes;
   // Maps the description of each fixed fault that has a trigger (Fault::when) to whether it was
   // triggered. A run that ended early lists only the triggered faults.

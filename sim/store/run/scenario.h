@@ -36,8 +36,7 @@ struct Scenario {
   bool swarm = false;
 
   // The chance that each buggify point (a place where core or storage may make a rare but legal
-  // choice) is active in a run. If unset, no point is active, unless `swarm` draws the chance. It
-  // has an effect only if PlantedBugsAreCompiledIn().
+  // choice) is active in a run. If unset, no point is active, unless `swarm` draws the chance.
   std::optional<Ratio> buggify;
 
   // The lengths of a run's phases. For `fault_time`, faults happen under load. Then all faults end,

@@ -120,17 +120,15 @@ TEST(Campaign, AFailureIsReportedWithItsSeed) {
   }
 }
 
-// The canary runs in the other program, because this one has no bugs compiled in.
 TEST(Campaign, ACanaryThatIsNotFoundIsNoFailure) {
   CampaignPlan plan = SmallPlan(1);
   plan.seeds = 1;
-  const Canaries canaries(1, CanaryBugs(), {"small.textproto", SmallScenario()});
-  plan.canary_of = [&canaries](uint64_t seed) { return canaries.RunOf(seed); };
+  plan.canary_of = [&plan](uint64_t) { return CanaryPlan{"Harmless", plan.scenarios[0], {}}; };
   const Runs runs = RunAll(plan);
   ASSERT_EQ(runs.size(), 1u);
   const sim::RunRecord& run = runs.begin()->second;
-  EXPECT_EQ(run.canary, canaries.Of(11).bug->name);
-  EXPECT_FALSE(run.failure.has_value()) << "no such program is beside this test";
+  EXPECT_EQ(run.canary, "Harmless");
+  EXPECT_FALSE(run.failure.has_value());
 }
 
 TEST(Campaign, EachScenarioRepeatsItsShareOfSeeds) {

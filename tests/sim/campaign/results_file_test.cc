@@ -162,7 +162,7 @@ TEST(ResultsLines, WhatDecidesTheRunsHasToBeEqual) {
   EXPECT_NE(differs([](auto& h) { h.settings["--buggify"] = ""; }).find("--buggify"),
             std::string::npos);
   EXPECT_NE(differs([](auto& h) { h.settings.erase("--bug"); }).find("--bug"), std::string::npos);
-  EXPECT_NE(differs([](auto& h) { h.settings["--plain"] = "given"; }).find("--plain"),
+  EXPECT_NE(differs([](auto& h) { h.settings["--guest"] = "given"; }).find("--guest"),
             std::string::npos);
   EXPECT_NE(differs([](auto& h) { h.continue_past.pop_back(); }).find("--continue-past"),
             std::string::npos);

@@ -1,8 +1,6 @@
 #include "sim/store/run/bugs/canary.h"
 
 #include "sim/lib/kernel/sim_random.h"
-#include "sim/lib/os/program.h"
-#include "sim/store/run/planted.h"
 #include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::paxsim {
@@ -22,8 +20,7 @@ std::optional<CanaryPlan> Canaries::RunOf(uint64_t seed) const {
   const std::string bug(canary.bug->name);
   return CanaryPlan{bug,
                     {scenario_.path, std::make_shared<sim::StoreCase>(scenario_.scenario, bug)},
-                    {"--bug", bug},
-                    sim::PlantedBugsAreCompiledIn() ? "" : ProgramBeside("paxsim_planted")};
+                    {"--bug", bug}};
 }
 
 }  // namespace paxosstore::paxsim

@@ -51,8 +51,7 @@ class Canaries {
   // Returns the deliberate bug and the scenario that `seed` runs if it is a canary. Both are null
   // for an ordinary seed. The choice is the same in all campaigns.
   Canary Of(uint64_t seed) const;
-  // Returns the same for CampaignPlan::canary_of. If this binary has no planted bugs, the canary
-  // runs in paxsim_planted.
+  // Returns the same for CampaignPlan::canary_of. REQUIRES: sim::PlantedBugsAreCompiledIn().
   std::optional<CanaryPlan> RunOf(uint64_t seed) const;
 
  private:

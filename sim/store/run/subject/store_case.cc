@@ -1,10 +1,7 @@
 #include "sim/store/run/subject/store_case.h"
 
-#include <filesystem>
-
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
-#include "sim/lib/os/program.h"
 #include "sim/lib/shrink/minimise.h"
 #include "sim/lib/trace/story_text.h"
 #include "sim/store/run/faults/fault_table.h"
@@ -36,18 +33,6 @@ RunReport StoreCase::RunWith(uint64_t seed, const RunSettings& settings, RunOpti
 
 RunResult StoreCase::Run(uint64_t seed, const RunSettings& settings) const {
   return ResultOf(RunWith(seed, settings, {}));
-}
-
-// The determinism check repeats a seed of paxsim in paxsim_planted, and the other way round. It
-// uses the same program twice if the other one is not installed or cannot run the seed.
-std::string StoreCase::SecondBinary(uint64_t seed) const {
-  const bool planted_only =
-      UsesBuggify(scenario_, seed) || !bug_.empty() || ActivePlantedBug() != PlantedBug::kNone;
-  const std::string plain = paxsim::ProgramBeside("paxsim");
-  const std::string planted = paxsim::ProgramBeside("paxsim_planted");
-  const bool use_plain = PlantedBugsAreCompiledIn() ? std::filesystem::exists(plain)
-                                                    : !std::filesystem::exists(planted);
-  return use_plain && !planted_only ? plain : planted;
 }
 
 std::string StoreCase::NameOfActor(uint64_t seed, ActorId actor) const {
@@ -112,10 +97,6 @@ RunResult ResultOf(RunReport report) {
     result.latencies[std::string(kNodeFaultNames[i])] = report.latencies[i];
   }
   return result;
-}
-
-bool UsesBuggify(const Scenario& scenario, uint64_t seed) {
-  return DrawSwarm(scenario, seed).buggify.value_or(Ratio{}).numerator > 0;
 }
 
 }  // namespace paxosstore::sim

@@ -42,7 +42,6 @@ class StoreCase final : public Case {
   RunResult Run(uint64_t seed, const RunSettings& settings) const override;
   uint32_t node_count() const override { return scenario_.world.nodes; }
   uint32_t campaign_weight() const override { return scenario_.campaign_weight; }
-  std::string SecondBinary(uint64_t seed) const override;
   std::string NameOfActor(uint64_t seed, ActorId actor) const override;
   std::unique_ptr<Case> Drawn(uint64_t seed) const override;
   std::unique_ptr<Case> WrittenOut(uint64_t seed, const RunSettings& settings) const override;
@@ -73,10 +72,6 @@ inline NamedCase CaseOf(const paxsim::NamedScenario& named) {
 
 // Returns the part of `report` that every program has, with the counters of StoreCatalogue.
 RunResult ResultOf(RunReport report);
-
-// Returns true if the run of `scenario` with `seed` enables buggify points, which only the binaries
-// with planted bugs contain.
-bool UsesBuggify(const Scenario& scenario, uint64_t seed);
 
 }  // namespace paxosstore::sim
 

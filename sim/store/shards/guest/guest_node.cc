@@ -25,9 +25,7 @@ Actor acting;
 
 void Act(const Actor& actor) {
   acting = actor;
-#ifdef PAXOSSTORE_PLANTED_BUGS
   internal_buggify::source = actor.choices;
-#endif
 }
 
 // Activates the planted bug. This does nothing in a build without planted bugs.

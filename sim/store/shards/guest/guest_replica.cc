@@ -16,18 +16,10 @@ namespace {
 
 using guest::Question;
 
-// Returns the run's source of rare choices, or null if this build has none.
-BuggifySource* RareChoices() {
-#ifdef PAXOSSTORE_PLANTED_BUGS
-  return internal_buggify::source;
-#else
-  return nullptr;
-#endif
-}
-
 bool MakesRareChoice(const std::string& name) {
   for (const RarePoint& known : kRarePoints) {
-    if (known.name == name && RareChoices() != nullptr) return RareChoices()->Fires(known.point);
+    if (known.name == name && internal_buggify::source != nullptr)
+      return internal_buggify::source->Fires(known.point);
   }
   return false;
 }
@@ -108,7 +100,8 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_salt(options.store.salt);
   begin->set_planted_bug(planted_bug_);
   for (const RarePoint& rare : kRarePoints) {
-    if (RareChoices() == nullptr || !RareChoices()->MayFire(rare.point)) continue;
+    if (internal_buggify::source == nullptr || !internal_buggify::source->MayFire(rare.point))
+      continue;
     begin->add_rare_choices(std::string(rare.name));
   }
   Play(turn);
