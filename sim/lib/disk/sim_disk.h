@@ -223,6 +223,9 @@ class DiskModel {
   void set_stray_targets(absl::AnyInvocable<std::vector<DiskPlace>()> targets) {
     stray_targets_ = std::move(targets);
   }
+  // Limits lost and misdirected writes, and the random read faults of DiskOptions, to the files
+  // whose names begin with `prefix`.
+  void ConfineDamage(std::string prefix) { damage_prefix_ = std::move(prefix); }
   // Restores the lost and misdirected writes whose loss the store could not detect, for runs that
   // allow only detectable damage. `attested` returns true if later data proves that a write
   // existed; such a write stays lost. Call this when the process has ended, before Crash.
@@ -391,6 +394,7 @@ class DiskModel {
   Armed armed_;
   std::vector<StrayWrite> stray_;
   absl::AnyInvocable<std::vector<DiskPlace>()> stray_targets_;
+  std::string damage_prefix_;
   bool damaged_ = false;
   uint32_t quiet_ = 0;
   uint64_t reads_ = 0;

@@ -147,7 +147,7 @@ std::optional<DiskPlace> DiskModel::DrawStrayPlace(uint64_t length) {
 // nothing if there is no such write, or no place to misdirect it to.
 bool DiskModel::CommitAstray(const SimDirectory::FilePtr& file, uint64_t upto) {
   const SimDiskFile::Extent written = file->LastWrite(upto);
-  if (written.length == 0) return false;
+  if (written.length == 0 || !file->name().starts_with(damage_prefix_)) return false;
   const SimDiskFile::Extent sectors = WholeSectors(written);
   const bool misdirect = armed_.misdirected_writes > 0;
   std::optional<DiskPlace> place;
@@ -270,7 +270,8 @@ absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset, ui
     ++counters_.failed_reads;
     return absl::DataLossError(file.name() + ": read: input/output error");
   }
-  const bool by_chance = options_.read_errors.numerator > 0 || options_.misreads.numerator > 0;
+  const bool by_chance = (options_.read_errors.numerator > 0 || options_.misreads.numerator > 0) &&
+                         file.name().starts_with(damage_prefix_);
   if (armed_.failed_reads == 0 && armed_.misreads == 0 && !by_chance) return absl::OkStatus();
   RandomStream stream = Choose(purposes::kDiskRead);
   const bool fails = armed_.failed_reads > 0 || stream.Chance(options_.read_errors);

@@ -48,10 +48,13 @@ class Host {
   uint64_t starts() const { return starts_; }
 
   // --- Damage to the disk. A subclass overrides these functions if its oracles must know of the
-  // damage. REQUIRES, except for RotDisk: !running(). ---
+  // damage. REQUIRES, except for RotDisk and Rot: !running(). ---
 
   // Flips `bits` random bits of the durable data of one file.
   virtual void RotDisk(uint32_t bits);
+  // Flips `bits` random bits in one of `places`. `ordinal` distinguishes the random draws of calls
+  // at the same time. Returns false if `places` is empty.
+  bool Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal);
   // Replaces the disk with an empty one.
   virtual void WipeDisk() { disk_.Wipe(); }
   // Restores the disk to its last snapshot, if there is one.
@@ -79,9 +82,6 @@ class Host {
   virtual void StopProcess() = 0;
   // Called when the process continues after a pause of this length.
   virtual void OnResumed(Duration) {}
-  // Flips `bits` random bits in one of `places`. `ordinal` distinguishes the random draws of calls
-  // at the same time. Returns false if `places` is empty.
-  bool Rot(const std::vector<DiskPlace>& places, uint32_t bits, uint64_t ordinal);
   // Returns the runtime of the current process, or null if there is none.
   Runtime* runtime() { return runtime_.get(); }
 

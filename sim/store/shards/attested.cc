@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "core/base/crc32c.h"
+#include "storage/entries/memory_file.h"
 
 namespace paxosstore::sim {
 
@@ -14,10 +15,43 @@ using storage::kGroupAlignment;
 using storage::kHeaderBytes;
 using storage::SegmentHeader;
 
-Attested::Attested(const DiskModel& disk, storage::LogMark mark) : mark_(mark) {
+namespace {
+
+bool IsLogFile(std::string_view path, std::string_view folder) {
+  return path.starts_with(folder) && storage::ParseSlotName(path.substr(folder.size())).has_value();
+}
+
+std::optional<storage::LogMark> MarkOfFile(const DiskModel& disk, const std::string& path) {
+  const auto bytes = disk.DurableContents(path, storage::kSlotHeaderAt, kHeaderBytes);
+  const auto header = storage::DecodeSlotHeader(bytes.ok() ? *bytes : "");
+  return header.has_value() ? std::optional(header->mark) : std::nullopt;
+}
+
+storage::LogMark MarkOfFolder(const DiskModel& disk, std::string_view folder) {
+  for (const std::string& path : disk.DurableNames()) {
+    if (!IsLogFile(path, folder)) continue;
+    if (const auto mark = MarkOfFile(disk, path)) return *mark;
+  }
+  return {};
+}
+
+// Returns the end of the log according to the file `memory` at `path`.
+storage::Sequence RecordedEndOfLog(const DiskModel& disk, const std::string& path) {
+  const auto bytes = disk.DurableContents(path, 0, disk.DurableDataEnd(path));
+  const auto memory = storage::DecodeMemory(bytes.ok() ? *bytes : "");
+  return memory.ok() ? memory->log_end.upto : storage::Sequence();
+}
+
+}  // namespace
+
+Attested::Attested(const DiskModel& disk, std::string_view folder)
+    : Attested(disk, MarkOfFolder(disk, folder), folder) {}
+
+Attested::Attested(const DiskModel& disk, storage::LogMark mark, std::string_view folder)
+    : mark_(mark) {
   std::vector<Found> found;
   for (const std::string& name : disk.DurableNames()) {
-    if (!storage::ParseSlotName(name).has_value()) continue;
+    if (!IsLogFile(name, folder)) continue;
     ReadSlot(name, *disk.DurableContents(name, 0, disk.DurableDataEnd(name)), &found);
   }
   for (const Found& group : found) {
@@ -104,6 +138,51 @@ bool Attested::Covers(uint64_t offset, std::string_view bytes) const {
     at = AlignGroup(header->end());
   }
   return true;
+}
+
+std::vector<DiskPlace> FilesBesideLog(const DiskModel& disk, std::string_view folder) {
+  std::vector<DiskPlace> files;
+  for (const std::string& name : disk.DurableNames()) {
+    const uint64_t end = disk.DurableDataEnd(name);
+    if (end > 0 && name.starts_with(folder) && !IsLogFile(name, folder))
+      files.push_back({name, 0, end});
+  }
+  return files;
+}
+
+std::optional<std::string> LoseFileDetectably(DiskModel& disk, storage::LogMark mark,
+                                              const std::string& folder, uint32_t which, bool old,
+                                              bool repair) {
+  std::vector<std::string> files = disk.DurableNames();
+  std::erase_if(files,
+                [&](const auto& name) { return !name.starts_with(folder) || name.ends_with('/'); });
+  if (files.empty()) return std::nullopt;
+  const std::string lost = files[which % files.size()];
+  const std::string memory = folder + std::string(storage::MemoryFile::kName);
+  const Attested before(disk, mark, folder);
+  // If both the log and the file that records its end are lost, only the other replicas can detect
+  // the loss. Without repair they are not asked, so one of the two files is kept.
+  const bool is_log = IsLogFile(lost, folder);
+  const bool other_one_is_gone = is_log ? std::ranges::count(files, memory) == 0
+                                        : lost == memory && before.last() == storage::Sequence();
+  if (other_one_is_gone && !repair) return std::nullopt;
+  // The file `memory` records where the log ends. If the log is already older than that, an old
+  // copy of this file would complete a rollback of the whole disk, which a node cannot detect by
+  // itself. Rollbacks are injected as a separate fault.
+  const storage::Sequence recorded = RecordedEndOfLog(disk, memory);
+  if (lost == memory && before.last() < recorded) {
+    if (!repair) return std::nullopt;
+    old = false;
+  }
+  disk.LoseFile(lost, old);
+  if (!old || !is_log) return lost;
+  // A node cannot tell an old copy of its newest log file from the current one if the log still
+  // reaches the recorded end. It refuses to start with a file of an earlier log. In both cases the
+  // fault deletes the file instead.
+  const bool looks_current =
+      before.MayEndIn(lost) && Attested(disk, mark, folder).LastSalvageable() >= recorded;
+  if (looks_current || MarkOfFile(disk, lost).value_or(mark) != mark) disk.LoseFile(lost, false);
+  return lost;
 }
 
 }  // namespace paxosstore::sim

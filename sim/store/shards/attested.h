@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,8 +19,13 @@ namespace paxosstore::sim {
 
 class Attested {
  public:
-  // Scans the durable log files of `disk`. `mark` identifies the headers of this log.
-  Attested(const DiskModel& disk, storage::LogMark mark);
+  // Scans the durable log files in `folder` of `disk`, which is "" or ends with a slash. `mark`
+  // identifies the headers of this log.
+  Attested(const DiskModel& disk, storage::LogMark mark, std::string_view folder = "");
+  // This form takes the mark from the first log file that has a header.
+  Attested(const DiskModel& disk, std::string_view folder);
+
+  storage::LogMark mark() const { return mark_; }
 
   // Returns the file range, with header and payload, of each attested commit group (a log write
   // that a later header confirms as durable) in the live segments.
@@ -67,6 +73,17 @@ class Attested {
   // after the readable part of the file.
   std::map<std::string, storage::Sequence> behind_damage_;
 };
+
+// Returns the durable data of the files in `folder` that are not part of its log.
+std::vector<DiskPlace> FilesBesideLog(const DiskModel& disk, std::string_view folder = "");
+
+// Deletes file number `which` (modulo their number) of the shard in `folder`, or reverts it to the
+// disk's snapshot if `old` is true. A loss that the store could not detect is replaced by one that
+// it can, or is omitted. `repair` is StoreOptions::repair. Returns the name of the lost file, if
+// any.
+std::optional<std::string> LoseFileDetectably(DiskModel& disk, storage::LogMark mark,
+                                              const std::string& folder, uint32_t which, bool old,
+                                              bool repair);
 
 }  // namespace paxosstore::sim
 
