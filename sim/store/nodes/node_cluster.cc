@@ -103,9 +103,13 @@ NodeFile NodeCluster::InitialFile(NodeId node) const {
 
 void NodeCluster::InstallNode(NodeId machine, std::vector<std::string> flags, bool supervised) {
   flags.insert(flags.begin(), {"--config", kConfigPath, "--any-size"});
+  const auto program = [this, machine](System& system, std::vector<std::string> arguments) {
+    if (damage_.IsRestored(machine)) arguments.emplace_back("--disk-restored");
+    return programs_.paxosstored(system, arguments);
+  };
   computer(machine).set_command(
       {.name = "paxosstored",
-       .program = programs_.paxosstored,
+       .program = program,
        .arguments = std::move(flags),
        .restarts = [supervised](int code) { return supervised && code == 1; },
        .on_log = [this, machine](std::string_view line) { OnLog(machine, line); },
@@ -142,6 +146,10 @@ bool NodeCluster::ClaimDataLoss() {
   return has_lost_data_ = true;
 }
 
+void NodeCluster::OnNodeChange(NodeId node, NodeChange change) {
+  damage_.OnNodeChange(node, change);
+}
+
 void NodeCluster::OnLog(NodeId machine, std::string_view line) {
   if (line.empty()) return;
   line = WithoutTimeStamp(line);
@@ -155,8 +163,8 @@ void NodeCluster::OnEnd(NodeId machine, const ProcessEnd& end) {
   Station& station = stations_[machine.value() - 1];
   const DiskModel& disk = station.computer->disk_model();
   const uint64_t disk_faults = FaultsShownBy(disk);
-  const bool disk_has_failed =
-      std::exchange(station.disk_faults, disk_faults) < disk_faults || disk.armed().full;
+  const bool disk_has_failed = std::exchange(station.disk_faults, disk_faults) < disk_faults ||
+                               disk.armed().full || disk.damaged();
   const bool was_terminated = std::exchange(station.terminated, 0) != 0;
   if (!end.code.has_value() || station.misconfigured) return;
   const bool may_leave = was_terminated || !status_.IsSettledMember(machine);

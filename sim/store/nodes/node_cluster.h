@@ -20,6 +20,7 @@
 #include "sim/store/model/history/history.h"
 #include "sim/store/nodes/cluster_status.h"
 #include "sim/store/nodes/node_certificates.h"
+#include "sim/store/nodes/node_damage.h"
 #include "sim/store/nodes/node_file.h"
 #include "sim/store/nodes/node_options.h"
 #include "sim/store/shards/world_options.h"
@@ -37,6 +38,7 @@ class NodeCluster final : public Simulation {
   const NodeOptions& options() const { return options_; }
   const NodePrograms& programs() const { return programs_; }
   History& history() { return history_; }
+  NodeDamage& damage() { return damage_; }
   ClusterStatus& status() { return status_; }
 
   // --- Machines ---
@@ -88,6 +90,7 @@ class NodeCluster final : public Simulation {
     uint64_t disk_faults = 0;
   };
   Station& AddStation(NodeId machine, std::string name);
+  void OnNodeChange(NodeId node, NodeChange change) override;
   void OnLog(NodeId machine, std::string_view line);
   void OnEnd(NodeId machine, const ProcessEnd& end);
 
@@ -96,6 +99,7 @@ class NodeCluster final : public Simulation {
   const NodePrograms programs_;
   History history_;
   ClusterStatus status_{this, &options_.server};
+  NodeDamage damage_{this};
   bool has_lost_data_ = false;
   std::deque<Station> stations_;  // indexed by machine id - 1
 };

@@ -100,6 +100,7 @@ bool InterruptFounding(Mistake& mistake) {
     });
   };
   if (std::ranges::any_of(members, has_met_another)) return false;
+  cluster.damage().Forbid();
   RandomStream random = mistake.desk().Draw("interrupted founding");
   const auto draw_member = [&] { return members[random.Below(members.size())]; };
   // Two nodes that do not reach each other cannot bootstrap, but the other nodes can. So a link

@@ -32,6 +32,34 @@ void RotDetectably(ShardTargets& targets, const Fault& fault) {
   RotDisk(targets.world, fault.node, bits);
 }
 
+// Returns false if the fault has to be skipped, because the cluster could not repair it.
+bool MayDamage(NodeTargets& targets, const Fault& fault) {
+  NodeCluster& cluster = targets.desk.cluster();
+  if (!cluster.damage().Claim(fault.node)) {
+    cluster.Remark(fault.node, "is spared, because the cluster cannot do without its data now");
+    return false;
+  }
+  cluster.status().Disturb();
+  return true;
+}
+
+template <void (NodeDamage::*kApply)(const Fault&)>
+void Damage(NodeTargets& targets, const Fault& fault) {
+  if (MayDamage(targets, fault)) (targets.desk.cluster().damage().*kApply)(fault);
+}
+
+// A node discards what it cannot read, so bad reads count as damage.
+void SetBadReads(NodeTargets& targets, const Fault& fault) {
+  const auto set = fault.kind == faults::kMisreads ? SetMisreads : SetReadErrors;
+  if (fault.amount == 0 || MayDamage(targets, fault))
+    set(targets.simulation, fault.node, fault.amount);
+}
+
+void ArmStrayWrites(NodeTargets& targets, const Fault& fault) {
+  const auto arm = fault.kind == faults::kLostWrite ? LoseNextWrites : MisdirectNextWrites;
+  if (MayDamage(targets, fault)) arm(targets.simulation, fault.node, fault.amount);
+}
+
 // --- The kinds, in the order in which reports list them ---
 
 namespace kind_table {
@@ -87,12 +115,12 @@ constexpr FaultKindRow kRows[] = {
      .kind = kReadErrors,
      .argument = kCount,
      .help = "This percentage of the node's reads fails.",
-     .only = Level::kShards},
+     .nodes = SetBadReads},
     {.field = "misreads",
      .kind = kMisreads,
      .argument = kCount,
      .help = "This percentage of reads returns the bytes of another place.",
-     .only = Level::kShards},
+     .nodes = SetBadReads},
     {"full_disk", kFullDisk, kNode, "No file of the node can be created or grow."},
     {"free_disk", kFreeDisk, kNode, "The full disk has free space again."},
     {.field = "bit_rot",
@@ -100,17 +128,17 @@ constexpr FaultKindRow kRows[] = {
      .argument = kCount,
      .help = "This many bits flip in one commit group, and with `repair` also in another file.",
      .shards = RotDetectably,
-     .only = Level::kShards},
+     .nodes = Damage<&NodeDamage::Rot>},
     {.field = "lost_write",
      .kind = kLostWrite,
      .argument = kCount,
      .help = "This many writes are lost, if later writes reveal that.",
-     .only = Level::kShards},
+     .nodes = ArmStrayWrites},
     {.field = "misdirected_write",
      .kind = kMisdirectedWrite,
      .argument = kCount,
      .help = "This many writes land in a wrong place.",
-     .only = Level::kShards},
+     .nodes = ArmStrayWrites},
     {.field = "lost_tail",
      .kind = kLostTail,
      .argument = kCount,
@@ -121,16 +149,12 @@ constexpr FaultKindRow kRows[] = {
      .argument = kCount,
      .help = "This many syncs report success and do nothing.",
      .only = Level::kShards},
-    {.field = "snapshot_disk",
-     .kind = kSnapshotDisk,
-     .argument = kNode,
-     .help = "A copy of the node's disk is saved.",
-     .only = Level::kShards},
+    {"snapshot_disk", kSnapshotDisk, kNode, "A copy of the node's disk is saved."},
     {.field = "roll_back_disk",
      .kind = kRollBackDisk,
      .argument = kNode,
      .help = "The node stops, and its disk reverts to the copy.",
-     .only = Level::kShards},
+     .nodes = Damage<&NodeDamage::RollBack>},
     {.field = "wipe_disk",
      .kind = kWipeDisk,
      .argument = kNode,
@@ -140,12 +164,12 @@ constexpr FaultKindRow kRows[] = {
      .kind = kLoseFile,
      .argument = kCount,
      .help = "The node stops, and the file that `count` selects is deleted.",
-     .only = Level::kShards},
+     .nodes = Damage<&NodeDamage::LoseFile>},
     {.field = "old_file",
      .kind = kOldFile,
      .argument = kCount,
      .help = "The node stops, and the file that `count` selects reverts to the copy.",
-     .only = Level::kShards},
+     .nodes = Damage<&NodeDamage::LoseFile>},
     {.field = "replace_machine",
      .kind = kReplaceMachine,
      .argument = kNode,
@@ -342,13 +366,11 @@ std::vector<FaultFamilyRow> MakeFamilyRows() {
        .plan = ReadErrors().plan,
        .weight = 1,
        .help = "Some reads of a node fail.",
-       .only = Level::kShards,
        .settings = {{"percent_max", &FaultSpec::read_error_percent_max, "40", 100}}},
       {.field = "misreads",
        .plan = Misreads().plan,
        .weight = 1,
        .help = "Some reads of a node return the bytes of another place.",
-       .only = Level::kShards,
        .settings = {{"percent_max", &FaultSpec::misread_percent_max, "10", 100}}},
       {.field = "full_disks",
        .plan = FullDisks().plan,
@@ -358,20 +380,17 @@ std::vector<FaultFamilyRow> MakeFamilyRows() {
        .plan = BitRot().plan,
        .weight = 2,
        .help = "Up to three bits flip in a commit group that later groups attest.",
-       .effect = kDamage,
-       .only = Level::kShards},
+       .effect = kDamage},
       {.field = "lost_writes",
        .plan = LostWrites().plan,
        .weight = 1,
        .help = "A disk drops a confirmed write. If no later write attests it, it happens late.",
-       .effect = kDamage,
-       .only = Level::kShards},
+       .effect = kDamage},
       {.field = "misdirected_writes",
        .plan = MisdirectedWrites().plan,
        .weight = 1,
        .help = "A write lands on attested data, and its own place stays unchanged.",
-       .effect = kDamage,
-       .only = Level::kShards},
+       .effect = kDamage},
       {.field = "lost_tails",
        .plan = LostTails().plan,
        .weight = 1,
@@ -388,8 +407,7 @@ std::vector<FaultFamilyRow> MakeFamilyRows() {
        .plan = Rollbacks().plan,
        .weight = 2,
        .help = "A node restarts with its disk as it was at the start of the fault.",
-       .effect = kLostDisk,
-       .only = Level::kShards},
+       .effect = kLostDisk},
       {.field = "wipes",
        .plan = Wipes().plan,
        .weight = 3,
@@ -400,8 +418,7 @@ std::vector<FaultFamilyRow> MakeFamilyRows() {
        .weight = 2,
        .help = "A node restarts without one file, or with that file as it was at the start of the "
                "fault.",
-       .effect = kDamage,
-       .only = Level::kShards},
+       .effect = kDamage},
       {.field = "member_changes",
        .plan = PlanMemberChanges,
        .weight = kNearlyAlways,
