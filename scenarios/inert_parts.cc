@@ -10,6 +10,8 @@
 #include "scenarios/bind.h"
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/oracles/promise.h"
+#include "sim/store/run/fault_plan.h"
+#include "sim/store/run/faults/fault_table.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -17,10 +19,24 @@ namespace {
 void RejectLateEvents(const FieldReader& in, const sim::Scenario& scenario) {
   std::vector<Instant> times;
   in.Each("event", &times, [&](const FieldReader& event, Instant*) {
-    event.Check(scenario.events[times.size() - 1].at <= Instant() + scenario.fault_time, "at",
+    const sim::Fault& fault = scenario.events[times.size() - 1];
+    event.Check(fault.at + fault.when.delay <= Instant() + scenario.fault_time, "at",
                 "the event would never happen, because faults end after " +
                     settings::DurationText(scenario.fault_time) + "; raise phases.faults");
   });
+}
+
+void RejectEmptyWindows(const FieldReader& in, const sim::Scenario& scenario) {
+  for (const sim::FaultFamilyRow& family : sim::FaultFamilyRows()) {
+    const sim::FaultRate& rate = scenario.faults[family.field];
+    const Duration first = std::max(rate.from, sim::kRandomFaultsBegin - Instant());
+    const bool ends_early = rate.until.ns > 0 && rate.until < scenario.fault_time;
+    const Duration last = ends_early ? rate.until : scenario.fault_time;
+    in.Check(!rate.on() || first < last, family.field,
+             "would never happen, because its faults start after " + settings::DurationText(first) +
+                 " and before " + settings::DurationText(last) + "; raise " +
+                 (ends_early ? "`until`" : "phases.faults"));
+  }
 }
 
 void RejectUnsentCommands(const FieldReader& in, const sim::WorkloadSpec& workload) {
@@ -58,6 +74,7 @@ void RejectUnknownOracles(const FieldReader& in, const std::vector<std::string>&
 
 void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario) {
   RejectLateEvents(in, scenario);
+  in.Sub("faults", true, [&](const FieldReader& faults) { RejectEmptyWindows(faults, scenario); });
   RejectUnusedLua(in, scenario.workload);
   RejectUnknownOracles(in, scenario.may_fail);
   if (scenario.swarm) return;  // Each seed draws the types of the keys.

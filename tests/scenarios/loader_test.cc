@@ -104,6 +104,17 @@ TEST(Loader, APartThatCanHaveNoEffectIsAnErrorWithFileAndLine) {
   EXPECT_EQ(ErrorOf("may_fail: 'procedures end'"), "no error");
 }
 
+TEST(Loader, AFaultThatHasNoTimeToStartIsAnError) {
+  for (const char* text : {"faults { crashes { every: '1s' from: '20s' } }",
+                           "faults { crashes { every: '1s' from: '2s' until: '1s' } }",
+                           "faults { crashes { every: '1ms' } } phases { faults: '100ms' }"}) {
+    EXPECT_THAT(ErrorOf(text), HasSubstr(":1:10: faults.crashes: would never happen")) << text;
+  }
+  Good("faults { crashes { every: '1s' from: '20s' } } phases { faults: '25s' }");
+  EXPECT_THAT(ErrorOf("event { at: '1s' when { does: 'syncs' delay: '20s' } crash: 1 }"),
+              HasSubstr("the event would never happen"));
+}
+
 TEST(Loader, AnUnknownFieldIsAnErrorWithFileAndLine) {
   const std::string error = ErrorOf("cluster {\n  nodes: 3\n  knodes: 5\n}\n");
   EXPECT_THAT(error, HasSubstr("dir/bad.textproto:3:"));

@@ -24,7 +24,6 @@ class NodeDamage {
   bool Claim(NodeId node);
   // Makes all later claims fail. This is for a mistake that destroys data without a claim.
   void Forbid() { is_forbidden_ = true; }
-  const std::set<NodeId>& damaged() const { return damaged_; }
 
   // These functions carry out kBitRot, kRollBackDisk, and kLoseFile or kOldFile. REQUIRES:
   // Fault::node is claimed.

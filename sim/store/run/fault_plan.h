@@ -4,15 +4,28 @@
 #define PAXOSSTORE_SIM_STORE_RUN_FAULT_PLAN_H_
 
 #include <cstdint>
+#include <map>
+#include <string>
 
 #include "sim/lib/faults/fault.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 
+class StoreInjector;
+
+// No random fault starts before this time.
+inline constexpr Instant kRandomFaultsBegin{Milliseconds(200).ns};
+
 // Returns the scenario's random faults for `seed` together with its fixed faults, in order of time.
 // REQUIRES: Scenario::swarm is false (see DrawSwarm).
 FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed);
+
+// Returns entries for RunResult::conditions, which are false for the faults that `given` asks for
+// in vain. `given` is the scenario before DrawSwarm, `fault_time` is how long the faults of the run
+// have lasted, and `injector` has carried them out.
+std::map<std::string, bool> FaultConditions(const Scenario& given, Duration fault_time,
+                                            const StoreInjector& injector);
 
 }  // namespace paxosstore::sim
 

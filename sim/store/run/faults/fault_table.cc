@@ -35,7 +35,9 @@ void RotDetectably(ShardTargets& targets, const Fault& fault) {
 // Returns false if the fault has to be skipped, because the cluster could not repair it.
 bool MayDamage(NodeTargets& targets, const Fault& fault) {
   NodeCluster& cluster = targets.desk.cluster();
-  if (!cluster.damage().Claim(fault.node)) {
+  const bool is_claimed = cluster.damage().Claim(fault.node);
+  targets.damage_by_node[fault.node] |= is_claimed;
+  if (!is_claimed) {
     cluster.Remark(fault.node, "is spared, because the cluster cannot do without its data now");
     return false;
   }

@@ -27,6 +27,7 @@ struct NodeTargets : FaultTargets {
   OperatorDesk& desk;
   Procedures& procedures;
   Mistakes mistakes{&desk};
+  std::map<NodeId, bool> damage_by_node = {};  // See StoreInjector::DamageByNode.
 };
 
 }  // namespace paxosstore::sim

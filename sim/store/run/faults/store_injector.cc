@@ -53,6 +53,10 @@ std::optional<std::string> StoreInjector::FindUnfinishedChange() const {
   return shards_->changes.FindUnfinished();
 }
 
+std::map<NodeId, bool> StoreInjector::DamageByNode() const {
+  return nodes_ == nullptr ? std::map<NodeId, bool>() : nodes_->damage_by_node;
+}
+
 void StoreInjector::OnApplied(const Fault& fault) {
   if (shards_ != nullptr) return shards_->diagnosis.OnFault(fault);
   if (Injects(fault.kind) && RowOfKind(fault.kind).nodes == nullptr)

@@ -3,6 +3,7 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_INJECTOR_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_INJECTOR_H_
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,6 +36,8 @@ class StoreInjector final : public Injector {
   // Describes a requested membership change that is not complete yet, or returns nullopt if there
   // is none. REQUIRES: the level is that of shards.
   std::optional<std::string> FindUnfinishedChange() const;
+  // Maps each whole node that a fault was to damage to whether any such fault was carried out.
+  std::map<NodeId, bool> DamageByNode() const;
 
  private:
   void OnApplied(const Fault& fault) override;
