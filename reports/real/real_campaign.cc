@@ -36,7 +36,7 @@ RealCampaign::RealCampaign(const NamedScenario& scenario, uint64_t first_seed, u
     : path_(scenario.path), builder_(HeaderOf(scenario, first_seed, seeds, command)) {}
 
 void RealCampaign::Add(const real::RealReport& report, const std::string& replay) {
-  reports::RunRecord run = RecordOf(sim::ResultOf(report.run), report.run.seed, path_);
+  reports::RunRecord run = RecordOf(report.run, report.run.seed, path_);
   // An undecided run counts as a failure.
   if (!run.failure.has_value() && !report.undecided.empty()) {
     run.failure = sim::Failure{"undecided",

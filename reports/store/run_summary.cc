@@ -8,7 +8,6 @@
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/faults/fault_table.h"
-#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::reports {
 namespace {
@@ -109,7 +108,7 @@ std::string RunSummary(const sim::RunReport& report, const std::string& replay) 
     const std::string promise(sim::PromiseOf(report.failure->oracle));
     if (!promise.empty()) text += "  violated  " + promise + "\n";
   }
-  return text + OutcomeText(sim::ResultOf(report), report.seed, replay);
+  return text + OutcomeText(report, report.seed, replay);
 }
 
 }  // namespace paxosstore::reports

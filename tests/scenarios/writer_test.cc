@@ -104,7 +104,7 @@ TEST(Writer, ARunWrittenOutRunsTheSame) {
   ASSERT_TRUE(everything.ok());
   for (uint64_t seed = 1; seed <= ShortOrNightly(2, 4); ++seed) {
     sim::RunOptions options;
-    options.tape = true;
+    options.choices = true;
     const sim::RunReport report = sim::RunScenario(*everything, seed, options);
     const std::string text = WriteScenario(WrittenOut(*everything, report));
     const sim::RunReport again = sim::RunScenario(Parse(text), seed);
@@ -112,7 +112,7 @@ TEST(Writer, ARunWrittenOutRunsTheSame) {
     EXPECT_EQ(again.network.sent, report.network.sent);
     EXPECT_EQ(again.disks.bytes_written, report.disks.bytes_written);
     EXPECT_EQ(again.ended_at, report.ended_at);
-    EXPECT_EQ(again.faults, report.faults);
+    EXPECT_EQ(again.fault_events, report.fault_events);
   }
 }
 

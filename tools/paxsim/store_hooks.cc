@@ -115,7 +115,7 @@ std::optional<CommandHooks::ShownRun> StoreHooks::Show(const sim::Case& scenario
   history_ = std::exchange(report.history, std::nullopt);
   const std::string summary =
       reports::RunSummary(report, replay) + (dump_.wanted() ? dump_.Text(*recorded.recording) : "");
-  return ShownRun{sim::ResultOf(std::move(report)), summary};
+  return ShownRun{std::move(report), summary};
 }
 
 bool StoreHooks::WriteRunFiles() {

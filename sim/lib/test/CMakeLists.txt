@@ -1,6 +1,6 @@
 paxosstore_library(sim_test
   SOURCES c_interface.cc client.cc history.cc sim.cc
-  LINK sim_check sim_process)
+  LINK sim_check sim_process sim_system)
 target_include_directories(sim_test PUBLIC ../../include)
 target_compile_definitions(sim_test INTERFACE PAXSIM)
 

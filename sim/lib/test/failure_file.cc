@@ -171,6 +171,7 @@ struct Binder {
     test.options.disk = ext4 ? DiskProfile::kExt4 : DiskProfile::kStrict;
     Field("ordered_links", test.options.ordered_links, true);
     Field("variation", test.plan.variation);
+    Field("fault_time", test.plan.fault_time);
     Field("calm_time", test.plan.calm_time);
     Field("faults", test.plan.faults);
     Field("operations", test.plan.operations);

@@ -82,7 +82,7 @@ struct Copier {
                      performance)
   PAXSIM_COPY_FIELDS(Failure, oracle, what, moment, stack)
   PAXSIM_COPY_FIELDS(Restriction, purpose, kept)
-  PAXSIM_COPY_FIELDS(Plan, faults, operations, restrictions, calm_time, variation)
+  PAXSIM_COPY_FIELDS(Plan, faults, operations, restrictions, calm_time, variation, fault_time)
   PAXSIM_COPY_FIELDS(Fault, at, kind, node, nodes, length, amount, links, least, detail, when,
                      lasts)
   PAXSIM_COPY_FIELDS(Condition, milestone, node, object, entry, times, delay, repeats)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/lib/faults/planner.h"
+#include "sim/lib/kernel/check_guard.h"
 #include "sim/lib/process/guard.h"
 #include "sim/lib/run/stated_oracles.h"
 #include "sim/lib/streams/segment.h"
@@ -16,7 +17,13 @@ namespace {
 constexpr Duration kFaultsBegin = Milliseconds(200);
 // After Options::calm_time, the system has up to this much longer to answer its clients.
 constexpr Duration kRecoveryMax = Seconds(30);
-constexpr uint64_t kEventsMax = 50'000'000;
+// A run with an event budget decides this often whether its phase ends.
+constexpr Duration kBudgetCheckEvery = Milliseconds(10);
+// Some bugs need a long history, so one seed in this many keeps its whole fault phase.
+constexpr uint64_t kUnlimitedOneIn = 10;
+// The event budget leaves this much time after the start, and for the effect of a listed fault.
+constexpr Duration kFaultsActWithin = Milliseconds(500);
+constexpr uint32_t kCalmAnswers = 3;
 
 Sim* newest_sim = nullptr;
 
@@ -31,6 +38,10 @@ DiskOptions DiskOf(const Options& options) {
   disk.sync_latency = options.sync_latency;
   disk.profile = options.disk;
   return disk;
+}
+
+Instant LastOf(const FaultPlan& faults) {
+  return faults.empty() ? Instant() : std::ranges::max_element(faults, {}, &Fault::at)->at;
 }
 
 std::string TextOf(const Payload& payload) {
@@ -60,27 +71,124 @@ struct Sim::Description {
   FaultLimits limits;
   Duration fault_time = Seconds(10);
   std::vector<std::pair<FaultKind, std::function<void(const Fault&)>>> handlers;
-  std::vector<Oracle> always, after_healing, finally;
+  Injector* injector = nullptr;  // that of FaultsFrom
+  Instant last_needed_fault;
+  Recorder* recorder = nullptr;
+  std::vector<NamedPredicate> always, after_healing;
+  struct Step {
+    std::function<void()> run;
+    bool is_check;
+  };
+  std::vector<Step> steps;  // those of Then and ThenCheck
   std::vector<LatencyBound> latency_bounds;
-  std::vector<std::function<void()>> workloads;  // each starts the operations of one client
+  struct ClientLoop {
+    Client* client;
+    std::function<void(Client&)> operation;
+    Duration think;
+  };
+  std::vector<ClientLoop> loops;
+  Workload* workload = nullptr;
 };
 
 struct Sim::Running {
-  std::unique_ptr<Recorder> recorder;
-  std::optional<Injector> injector;
+  std::optional<PayloadRecorder> own_recorder;
+  std::optional<Injector> own_injector;
+  Injector* injector = nullptr;
   std::optional<Buggify> buggify;
   std::map<uint32_t, uint64_t> operations_done;  // the number of calls of Do for each client
-  Duration calm_time;
-  bool clients_stopped = false;
+  Duration fault_time, calm_time;       // the actual length of each phase, once it has ended
   std::map<std::string, bool> windows;  // whether the window of each latency bound had a request
   std::string_view oracle;              // the name of the oracle that is being evaluated
+  size_t next_step = 0;   // the index of the first of Description::steps that has not begun
+  bool has_died = false;  // whether some code was left without unwinding its stack
 };
 
+// The workload of a run whose clients are of the class Client.
+class Sim::FiberClients final : public Workload {
+ public:
+  explicit FiberClients(Sim* sim) : sim_(*sim) {}
+
+ private:
+  void Start() override {
+    for (const auto& loop : loops_) loop.client->Spawn([this, &loop] { RunLoop(loop); });
+  }
+  void Pause(Instant end) override { sim_.RunTo(calm_from_ = end); }
+  void ExpectAnswers() override { answered_before_ = totals_.answered; }
+  bool HasAnswers(uint32_t count) override {
+    return totals_.answered >= answered_before_ + count * loops_.size();
+  }
+  void CheckProgress() override;
+  // An operation without a timeout may never end. It then counts as unanswered.
+  void Stop() override {
+    stopped_ = true;
+    sim_.RunUntil([&] { return std::ranges::none_of(sim_.clients_, &Client::busy); }, kRecoveryMax);
+  }
+  ClientTotals Totals() override { return totals_; }
+  std::string Blame(size_t request) override {
+    if (auto* const trace = sim_.settings_.recording) trace->operations[request].guilty = true;
+    return "";
+  }
+  void RunLoop(const Description::ClientLoop& loop);
+
+  Sim& sim_;
+  const ClientTotals& totals_ = sim_.totals_;
+  const std::vector<Description::ClientLoop>& loops_ = sim_.description_->loops;
+  Instant calm_from_;
+  uint64_t answered_before_ = 0;
+  bool stopped_ = false;
+};
+
+void Sim::FiberClients::RunLoop(const Description::ClientLoop& loop) {
+  Client& client = *loop.client;
+  if (sim_.plan_.operations.has_value()) {
+    for (const ListedOperation& listed : *sim_.plan_.operations) {
+      if (listed.client != client.index()) continue;
+      client.Sleep(listed.at - sim_.now());
+      if (stopped_) return;
+      client.Perform(listed.number, loop.operation);
+    }
+    return;
+  }
+  RandomStream pauses(SubSeed(sim_.seed(), "think", client.index()), nullptr);
+  for (uint64_t number = 1;; ++number) {
+    // Time must pass even if the operations do not block.
+    client.Sleep(pauses.Between(Microseconds(1), std::max(loop.think * 2, Microseconds(1))));
+    if (sim_.now() < calm_from_) client.Sleep(calm_from_ - sim_.now());
+    if (stopped_) return;
+    client.Perform(number, loop.operation);
+  }
+}
+
+void Sim::FiberClients::CheckProgress() {
+  if (sim_.plan_.operations.has_value() || !sim_.options_.require_progress || loops_.empty())
+    return;
+  // The run may fail during the wait below.
+  sim_.running_->calm_time = sim_.running_->calm_time + kRecoveryMax;
+  if (totals_.answered > 0 && !sim_.histories_.empty() &&
+      std::ranges::all_of(sim_.histories_, &HistoryBase::empty))
+    sim_.Abort("misuse", "no history has any operation; make the requests through History::Record");
+  if (sim_.RunUntil([&] { return totals_.newest_answered >= calm_from_; }, kRecoveryMax)) return;
+  if (totals_.answered > 0) {
+    sim_.Fail(kProgressAfterHealing, "no operation was acknowledged in the " +
+                                         std::to_string(kRecoveryMax.ns / Seconds(1).ns) +
+                                         " s after the faults had ended");
+  } else if (!sim_.settings_.may_acknowledge_nothing) {
+    sim_.Fail(kSomethingAcknowledged,
+              "no operation was acknowledged, so the run has tested nothing\nClients report their "
+              "requests with History::Record or Client::Record. If no answer is expected, clear "
+              "Options::require_progress.");
+  }
+}
+
 Sim::Sim(uint64_t seed, Options options, Plan plan, RunSettings settings)
-    : Simulation(seed, LinkOf(options), DiskOf(options)),
-      options_(std::move(options)),
-      plan_(std::move(plan)),
-      settings_(std::move(settings)),
+    : Sim(seed, LinkOf(options), DiskOf(options), {options, std::move(plan), std::move(settings)}) {
+}
+
+Sim::Sim(uint64_t seed, const LinkOptions& link, const DiskOptions& disk, SimSetup setup)
+    : Simulation(seed, link, disk),
+      options_(std::move(setup.options)),
+      plan_(std::move(setup.plan)),
+      settings_(std::move(setup.settings)),
       previous_(std::exchange(newest_sim, this)),
       description_(std::make_unique<Description>()) {
   if (settings_.record) hash_.StartRecording();
@@ -101,23 +209,33 @@ Sim::~Sim() {
   network_.set_on_send(
       nullptr);  // The machines close their streams while others are already destroyed.
   newest_sim = previous_;
+  // A machine that has died in the middle of its code cannot be destroyed.
+  static auto& abandoned = *new std::vector<std::shared_ptr<void>>;
+  if (running_ != nullptr && running_->has_died)
+    abandoned.insert(abandoned.end(), objects_.begin(), objects_.end());
+  running_.reset();
+  while (!objects_.empty()) objects_.pop_back();
 }
 
 Sim* Sim::Current() { return newest_sim; }
 
-Sim::Description& Sim::Describe(const char* what) {
+Sim::Description& Sim::DescriptionFor(const char* what) {
   if (running_ != nullptr)
     Die("misuse", std::string("Sim::") + what + " must be called before the run begins");
   return *description_;
 }
 
+NodeId Sim::NewNode(const char* what) {
+  DescriptionFor(what);
+  if (!clients_.empty())
+    Die("misuse", std::string("Sim::") + what + " must be called before clients are added");
+  return AddNode();
+}
+
 std::vector<NodeId> Sim::AddNodes(uint32_t count, std::function<void(Node&)> main) {
-  Describe("Nodes");
-  if (machines_.size() > nodes().size())
-    Die("misuse", "Sim::Nodes must be called before clients are added");
   std::vector<NodeId> ids;
   for (uint32_t i = 0; i < count; ++i) {
-    const NodeId id = ids.emplace_back(AddNode());
+    const NodeId id = ids.emplace_back(NewNode("Nodes"));
     machines_.push_back(
         std::make_unique<Node>(this, id, "n" + ToString(id), [this, id, main] { main(node(id)); }));
     machines_.back()->set_trace(settings_.recording);
@@ -125,48 +243,36 @@ std::vector<NodeId> Sim::AddNodes(uint32_t count, std::function<void(Node&)> mai
   return ids;
 }
 
+Node* Sim::FindNode(NodeId id) {
+  const auto found = std::ranges::find(machines_, id, &Node::id);
+  return found == machines_.end() ? nullptr : found->get();
+}
+
 Node& Sim::node(NodeId id) {
-  if (id == NodeId() || id.value() > machines_.size())
-    Die("misuse", "there is no node " + ToString(id) + "; ids begin at 1");
-  return *machines_[id.value() - 1];
+  if (Node* const found = FindNode(id)) return *found;
+  if (std::ranges::count(nodes(), id) > 0)
+    Die("misuse", "node " + ToString(id) + " was not added with Sim::Nodes, so it is no Node");
+  Die("misuse", "there is no node " + ToString(id) + "; ids begin at 1");
 }
 
 Client& Sim::AddClient() {
   const NodeId id = AddClientMachine();
-  const auto index = static_cast<uint32_t>(id.value() - nodes().size());
+  const auto index = static_cast<uint32_t>(clients_.size() + 1);
   if (index >= 100) Die("misuse", "a run has at most 99 clients");
-  auto* const client = new Client(this, id, index, &totals_);
+  auto* const client = clients_.emplace_back(new Client(this, id, index, &totals_));
   machines_.emplace_back(client)->set_trace(settings_.recording);
   if (running_ != nullptr) Start(id);
   return *client;
 }
 
 void Sim::Clients(uint32_t count, std::function<void(Client&)> operation, Duration think) {
-  for (uint32_t i = 0; i < count; ++i) {
-    Describe("Clients").workloads.push_back([=, this, client = &AddClient()] {
-      client->Spawn([=, this] { RunClient(*client, operation, think); });
-    });
-  }
+  for (uint32_t i = 0; i < count; ++i)
+    DescriptionFor("Clients").loops.push_back({&AddClient(), operation, think});
 }
 
-void Sim::RunClient(Client& client, const std::function<void(Client&)>& operation, Duration think) {
-  if (plan_.operations.has_value()) {
-    for (const ListedOperation& listed : *plan_.operations) {
-      if (listed.client != client.index()) continue;
-      client.Sleep(listed.at - now());
-      if (running_->clients_stopped) return;
-      client.Perform(listed.number, operation);
-    }
-    return;
-  }
-  RandomStream pauses(SubSeed(seed_, "think", client.index()), nullptr);
-  for (uint64_t number = 1;; ++number) {
-    // Time must pass even if the operations do not block.
-    client.Sleep(pauses.Between(Microseconds(1), std::max(think * 2, Microseconds(1))));
-    if (running_->clients_stopped) return;
-    client.Perform(number, operation);
-  }
-}
+void Sim::Clients(Workload* workload) { DescriptionFor("Clients").workload = workload; }
+
+void Sim::RecordWith(Recorder* recorder) { DescriptionFor("RecordWith").recorder = recorder; }
 
 void Sim::AddFaults(std::vector<FaultFamily> families, bool is_swarm, Duration time,
                     FaultLimits limits) {
@@ -174,39 +280,59 @@ void Sim::AddFaults(std::vector<FaultFamily> families, bool is_swarm, Duration t
     if (!family.rate.on()) family.rate.every = kDefaultFaultRate.every;
   }
   if (is_swarm) families = DrawSwarmOf(std::move(families), seed_);
-  Description& description = Describe("Faults");
+  Description& description = DescriptionFor("Faults");
   description.families.insert(description.families.end(), families.begin(), families.end());
   description.fault_time = time;
   description.limits = limits;
 }
 
+void Sim::FaultsFrom(Injector* injector, Duration time, const FaultPlan& needed) {
+  Description& description = DescriptionFor("FaultsFrom");
+  description.injector = injector;
+  description.fault_time = time;
+  description.last_needed_fault = LastOf(needed);
+}
+
 void Sim::OnFault(FaultKind kind, std::function<void(const Fault&)> handler) {
-  Describe("OnFault").handlers.emplace_back(kind, std::move(handler));
+  DescriptionFor("OnFault").handlers.emplace_back(kind, std::move(handler));
 }
 
 void Sim::Always(std::string name, Predicate condition) {
-  Describe("Always").always.push_back({std::move(name), std::move(condition)});
+  DescriptionFor("Always").always.push_back({std::move(name), std::move(condition)});
 }
 
 void Sim::AfterHealing(std::string name, Duration limit, Predicate condition) {
-  Describe("AfterHealing").after_healing.push_back({std::move(name), std::move(condition), limit});
+  DescriptionFor("AfterHealing")
+      .after_healing.push_back({std::move(name), std::move(condition), limit});
 }
 
 void Sim::Finally(std::string name, Predicate condition) {
-  Describe("Finally").finally.push_back({std::move(name), std::move(condition)});
+  DescriptionFor("Finally");
+  Then([this, oracle = NamedPredicate{std::move(name), std::move(condition)}] {
+    RunCheck([&] {
+      if (std::string violation = Evaluate(oracle); !violation.empty())
+        Fail(oracle.name, std::move(violation));
+    });
+  });
+}
+
+void Sim::Then(std::function<void()> phase) {
+  DescriptionFor("Then").steps.push_back({std::move(phase), /*is_check=*/false});
+}
+
+void Sim::ThenCheck(std::function<void()> check) {
+  DescriptionFor("ThenCheck")
+      .steps.push_back({[this, check] { RunCheck(check); }, /*is_check=*/true});
 }
 
 void Sim::Latency(const LatencyBound& bound) {
   if ((bound.within.ns <= 0 && bound.gap_max.ns <= 0) || bound.share.numerator == 0 ||
       bound.share.numerator > bound.share.denominator)
     Die("misuse", "Sim::Latency needs `within` or `gap_max`, and a share above 0 and up to 1");
-  Describe("Latency").latency_bounds.push_back(bound);
+  DescriptionFor("Latency").latency_bounds.push_back(bound);
 }
 
-void Sim::Begin() {
-  if (running_ != nullptr) return;
-  if (nodes().empty()) Die("misuse", "the run has no nodes; call Sim::Nodes first");
-
+FaultPlan Sim::PlanFamilies() {
   const PlanFrame frame{Instant() + kFaultsBegin, Instant() + description_->fault_time,
                         static_cast<uint32_t>(nodes().size()), normal_link()};
   FaultPlan faults = plan_.faults.has_value()
@@ -222,52 +348,85 @@ void Sim::Begin() {
                         "\" has no handler; register one with Sim::OnFault");
     }
   }
+  if (plan_.faults.has_value()) description_->last_needed_fault = LastOf(faults);
+  return faults;
+}
+
+void Sim::BeginIfOwner() {
+  if (nodes().empty() || !machines_.empty() || !objects_.empty()) Begin();
+}
+
+void Sim::Begin() {
+  if (running_ != nullptr) return;
+  Description& described = *description_;
+  if (nodes().empty()) Die("misuse", "the run has no nodes; call Sim::Nodes first");
+  if (described.workload != nullptr && !described.loops.empty())
+    Die("misuse", "a run with a Workload cannot have further calls of Sim::Clients");
+  if (described.injector != nullptr && !described.families.empty())
+    Die("misuse", "a run takes its faults from Sim::Faults or from Sim::FaultsFrom, not from both");
+  FaultPlan faults = described.injector == nullptr ? PlanFamilies() : FaultPlan();
+
   running_ = std::make_unique<Running>();
+  running_->fault_time = plan_.fault_time.value_or(described.fault_time);
   running_->calm_time = plan_.operations.has_value() ? plan_.calm_time : options_.calm_time;
-  Injector& injector = running_->injector.emplace(this, std::move(faults));
-  for (const auto& [kind, handler] : description_->handlers) injector.Handle(kind, handler);
+  running_->injector = described.injector != nullptr
+                           ? described.injector
+                           : &running_->own_injector.emplace(this, std::move(faults));
+  for (const auto& [kind, handler] : described.handlers) running_->injector->Handle(kind, handler);
   if (settings_.recording != nullptr) {
-    running_->recorder = std::make_unique<PayloadRecorder>(this, settings_.recording);
-    injector.set_observer(running_->recorder->faults());
+    if (described.recorder == nullptr)
+      described.recorder = &running_->own_recorder.emplace(this, settings_.recording);
+    running_->injector->set_observer(described.recorder->faults());
   }
-  running_->buggify.emplace(seed_, options_.buggify, &decisions_, &queue_);
-  for (const auto& machine : machines_) Start(machine->id());
-  for (const auto& workload : description_->workloads) workload();
+  if (!sometimes_.has_value()) sometimes_.emplace();
+  if (options_.buggify.numerator > 0)
+    running_->buggify.emplace(seed_, options_.buggify, &decisions_, &queue_,
+                              options_.buggify_points);
+  if (described.workload == nullptr) described.workload = &Make<FiberClients>(this);
+  StartAll();
+  for (const Client* client : clients_) Start(client->id());
+  described.workload->Start();
 }
 
 void Sim::OnSend(NodeId from, paxosstore::ShardId shard, NodeId to, const Frame& frame) {
-  if (to == NodeId() || to.value() > machines_.size()) node(to);  // This reports the wrong id.
-  if (tracing()) Trace(node(from).name() + " -> " + node(to).name() + " " + TextOf(*frame));
+  if (FindNode(from) != nullptr) {
+    if (to == NodeId() || std::ranges::count(actor_machines(), to) == 0)
+      node(to);  // This reports the wrong id.
+    if (tracing()) Trace(NameOfMachine(from) + " -> " + NameOfMachine(to) + " " + TextOf(*frame));
+  }
   Simulation::OnSend(from, shard, to, frame);
 }
 
 void Sim::OnEventEnded() {
+  if (running_ == nullptr) return;
   Process::LeaveEvent();
   for (const auto& machine : machines_) machine->WakeFibers();
-  for (const Oracle& oracle : description_->always) {
+  for (const NamedPredicate& oracle : description_->always) {
     if (std::string violation = Evaluate(oracle); !violation.empty())
       Fail(oracle.name, std::move(violation));
   }
-  if (queue_.dispatched() > kEventsMax)
-    Fail("the run ends", "the run has not ended after " + std::to_string(kEventsMax) +
+  if (queue_.dispatched() > options_.events_max)
+    Fail("the run ends", "the run has not ended after " + std::to_string(options_.events_max) +
                              " events; does some code loop without letting time pass?");
-  Process::EnterEvent(this);
+  if (!options_.unwind) Process::EnterEvent(this);
 }
 
 bool Sim::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
   Begin();
+  if (options_.unwind && !machines_.empty())
+    Abort("misuse", "a Node or a Client cannot be unwound; clear Options::unwind");
   const Instant end = now() + limit;
   const Instant stop = std::min(end, settings_.until.value_or(end));
   const auto outside_nodes = [&] {
     Process::LeaveEvent();
     const bool holds = condition();
-    Process::EnterEvent(this);
+    if (!options_.unwind) Process::EnterEvent(this);
     return holds;
   };
   bool reached = false;
   // The test may have changed what a fiber waits for.
   for (const auto& machine : machines_) machine->WakeFibers();
-  while (const std::optional<Death> death = RunGuarded([&] {
+  while (const std::optional<Death> death = RunCaught([&] {
            reached = Simulation::RunUntil(outside_nodes, stop - now());
            if (!reached) Simulation::RunTo(stop);
          })) {
@@ -276,13 +435,28 @@ bool Sim::RunUntil(absl::FunctionRef<bool()> condition, Duration limit) {
     Blame(*death);
     // Only a node can be restarted after a known failure.
     if (judge_.failed() || dead == nullptr || dead->id().value() > nodes().size() ||
-        death->oracle == kRunHung)
+        FindNode(dead->id()) == nullptr || death->oracle == kRunHung)
       EndRun();
     dead->Exit(death->oracle);
   }
   Process::LeaveEvent();
   if (judge_.failed()) EndRun();
   if (reached || stop == end) return reached;
+  EndRun();
+}
+
+void Sim::Await(const std::string& name, Duration limit, Duration interval,
+                const Predicate& condition) {
+  Begin();
+  if (interval.ns <= 0) Abort("misuse", "Sim::Await needs an interval above 0");
+  const Instant deadline = now() + limit;
+  for (std::string violation; !(violation = condition()).empty(); RunFor(interval)) {
+    if (now() >= deadline) Abort(name, violation);
+  }
+}
+
+void Sim::Abort(std::string name, std::string what) {
+  Fail(std::move(name), std::move(what));
   EndRun();
 }
 
@@ -293,10 +467,8 @@ void Sim::Do(Client& client, std::function<void(Client&)> operation) {
     client.Perform(number, operation);
     *done = true;
   });
-  if (!RunUntil([&] { return *done; }, Seconds(60))) {
-    Fail("operations end", "an operation of " + client.name() + " has not ended after a minute");
-    EndRun();
-  }
+  if (!RunUntil([&] { return *done; }, Seconds(60)))
+    Abort("operations end", "an operation of " + client.name() + " has not ended after a minute");
   if (finished_) CheckHistories();  // Run has checked them without this operation.
   if (judge_.failed()) EndRun();
 }
@@ -306,69 +478,100 @@ void Sim::Inject(const Fault& fault) {
   running_->injector->Begin(fault);
 }
 
+void Sim::RunWithinBudget(Duration length, absl::FunctionRef<bool()> is_enough) {
+  if (options_.event_budget == 0 || plan_.operations.has_value()) return RunFor(length);
+  for (const Instant end = now() + length; now() < end && !is_enough();)
+    RunFor(std::min(kBudgetCheckEvery, end - now()));
+}
+
+void Sim::RunFaultPhase() {
+  const bool is_limited =
+      !plan_.fault_time.has_value() && SubSeed(seed_, "event budget") % kUnlimitedOneIn != 0;
+  RunWithinBudget(std::max(Instant() + running_->fault_time - now(), Duration()), [&] {
+    return is_limited && now() >= description_->last_needed_fault + kFaultsActWithin &&
+           queue_.dispatched() >= options_.event_budget * 2 / 3;
+  });
+  running_->fault_time = std::min(running_->fault_time, now() - Instant());
+  if (tracing()) Trace("all faults end");
+  running_->injector->Heal();
+  if (running_->buggify.has_value()) running_->buggify->Stop();
+}
+
+void Sim::RunGracePeriod() {
+  Workload& workload = *description_->workload;
+  const Instant end = now() + workload.BeginGrace(options_.grace);
+  const uint64_t enough = queue_.dispatched() + options_.event_budget / 6;
+  RunWithinBudget(end - now(),
+                  [&] { return workload.HasRecovered() || queue_.dispatched() >= enough; });
+  workload.Pause(end);
+}
+
 void Sim::RunCalmPhase() {
-  const Instant healed = now();
-  const bool is_listed = plan_.operations.has_value();
-  RunFor(running_->calm_time);
-  if (is_listed) return;
-  running_->calm_time =
-      options_.calm_time + kRecoveryMax;  // The run may fail during the next wait.
-  const bool must_progress = options_.require_progress && !description_->workloads.empty();
-  if (must_progress && totals_.answered > 0 && !histories_.empty() &&
-      std::ranges::all_of(histories_, &HistoryBase::empty)) {
-    Fail("misuse", "no history has any operation; make the requests through History::Record");
-    EndRun();
-  }
-  if (must_progress && !RunUntil([&] { return totals_.newest_answered >= healed; }, kRecoveryMax)) {
-    if (totals_.answered > 0)
-      Fail(kProgressAfterHealing, "no operation was acknowledged in the " +
-                                      std::to_string(kRecoveryMax.ns / Seconds(1).ns) +
-                                      " s after the faults had ended");
-    if (totals_.answered == 0 && !settings_.may_acknowledge_nothing)
-      Fail(kSomethingAcknowledged,
-           "no operation was acknowledged, so the run has tested nothing\nClients report their "
-           "requests with "
-           "History::Record or Client::Record. If no answer is expected, clear "
-           "Options::require_progress.");
-    if (judge_.failed()) EndRun();
-  }
-  running_->calm_time = now() - healed;
+  Workload& workload = *description_->workload;
+  const Instant begin = now();
+  workload.ExpectAnswers();
+  RunWithinBudget(running_->calm_time, [&] { return workload.HasAnswers(kCalmAnswers); });
+  workload.CheckProgress();
+  running_->calm_time = now() - begin;
+  if (judge_.failed()) EndRun();
 }
 
 void Sim::Run() {
-  RunFor(std::max(Instant() + description_->fault_time - now(), Duration()));
-  if (tracing()) Trace("all faults end");
-  running_->injector->Heal();
-  running_->buggify->Stop();
+  Begin();
+  RunFaultPhase();
+  RunGracePeriod();
   RunCalmPhase();
-  running_->clients_stopped = true;
-  // An operation without a timeout may never end. It then counts as unanswered.
-  const auto is_busy = [](const auto& machine) {
-    return static_cast<const Client&>(*machine).busy();
-  };
-  RunUntil(
-      [&] { return std::ranges::none_of(std::span(machines_).subspan(nodes().size()), is_busy); },
-      kRecoveryMax);
+  description_->workload->Stop();
   const Instant stopped = now();
-  for (const Oracle& oracle : description_->after_healing) {
+  for (const NamedPredicate& oracle : description_->after_healing) {
     std::string violation;
     if (!RunUntil([&] { return (violation = Evaluate(oracle)).empty(); },
                   std::max(stopped + oracle.limit - now(), Duration())))
       Fail(oracle.name, violation);
   }
-  RunCheck([&] {
-    for (const Oracle& oracle : description_->finally) {
-      if (std::string violation = Evaluate(oracle); !violation.empty())
-        Fail(oracle.name, std::move(violation));
-    }
-  });
+  const auto& steps = description_->steps;
+  for (size_t& next = running_->next_step = 0; next < steps.size() && !judge_.failed();)
+    steps[next++].run();
   CheckHistories();
   CheckLatencies();
   if (judge_.failed()) EndRun();
   finished_ = true;
 }
 
-std::string Sim::Evaluate(const Oracle& oracle) {
+void Sim::Execute(absl::FunctionRef<void()> body) {
+  if (!sometimes_.has_value()) sometimes_.emplace();
+  std::optional<CheckGuard> checks_throw;
+  if (options_.unwind) checks_throw.emplace();
+  const std::optional<Death> death = RunCaught([&] {
+    try {
+      body();
+      if (!finished_) Fail("misuse", "the test has not called sim.Run()");
+    } catch (const RunEnded&) {
+    } catch (const LastEventReached&) {
+    } catch (const CheckFailed& failed) {
+      const std::string place =
+          failed.node != NodeId() ? "n" + ToString(failed.node) : queue_.NameOf(queue_.running());
+      judge_.Fail("check", place + ": " + failed.message, failed.stack);
+    } catch (const std::exception& error) {
+      Fail("exception", error.what());
+    } catch (...) {
+      Fail("exception", "something other than a std::exception was thrown");
+    }
+  });
+  Process::LeaveEvent();
+  if (death.has_value()) Fail(death->oracle, death->what);
+  // The destructors of the machines make no rare choices.
+  if (running_ != nullptr && running_->buggify.has_value()) running_->buggify->Stop();
+}
+
+std::optional<Death> Sim::RunCaught(absl::FunctionRef<void()> code) {
+  if (options_.unwind) return code(), std::nullopt;
+  std::optional<Death> death = RunGuarded(code);
+  if (death.has_value() && running_ != nullptr) running_->has_died = true;
+  return death;
+}
+
+std::string Sim::Evaluate(const NamedPredicate& oracle) {
   running_->oracle = oracle.name;
   std::string violation = oracle.condition();
   running_->oracle = {};
@@ -384,7 +587,7 @@ void Sim::Blame(const Death& death) {
 
 void Sim::RunCheck(absl::FunctionRef<void()> check) {
   if (judge_.failed()) return;
-  if (const std::optional<Death> death = RunGuarded(check)) Blame(*death);
+  if (const std::optional<Death> death = RunCaught(check)) Blame(*death);
 }
 
 void Sim::CheckHistories() {
@@ -394,15 +597,19 @@ void Sim::CheckHistories() {
 
 void Sim::CheckLatencies() {
   for (const LatencyBound& bound : description_->latency_bounds) {
-    const LatencyVerdict verdict = CheckLatencyBound(bound, totals_.requests, now());
+    const LatencyVerdict verdict =
+        CheckLatencyBound(bound, description_->workload->Totals().requests, now());
     running_->windows[verdict.condition] = verdict.has_requests;
     if (verdict.violation.empty() || judge_.failed()) continue;
-    Fail(kLatencyBoundName, verdict.violation);
-    if (auto* const trace = settings_.recording) trace->operations[verdict.request].guilty = true;
+    Fail(kLatencyBoundName, verdict.violation + description_->workload->Blame(verdict.request));
   }
 }
 
 void Sim::EndRun() {
+  while (running_ != nullptr && running_->next_step < description_->steps.size()) {
+    const Description::Step& step = description_->steps[running_->next_step++];
+    if (step.is_check) step.run();
+  }
   CheckHistories();
   const std::optional<Failure>& failure = judge_.failure();
   throw RunEnded(failure.has_value() ? failure->oracle + ": " + failure->what
@@ -416,17 +623,18 @@ RunResult Sim::Result() {
   result.trace_hash = hash_.value();
   result.events = queue_.dispatched();
   result.ended_at = now();
-  result.answered = totals_.answered;
-  result.not_done = totals_.not_done;
-  result.unknown = totals_.begun - totals_.answered - totals_.not_done;
+  const ClientTotals totals = running_ == nullptr ? totals_ : description_->workload->Totals();
+  result.answered = totals.answered;
+  result.not_done = totals.not_done;
+  result.unknown = totals.begun - totals.answered - totals.not_done;
   result.performance = {network_.total().sent, network_.total().bytes, disk_counters().syncs,
-                        disk_counters().bytes_written, SummarizeLatencies(totals_.requests, now())};
+                        disk_counters().bytes_written, SummarizeLatencies(totals.requests, now())};
   if (running_ != nullptr) result.conditions = running_->windows;
   if (running_ != nullptr) result.faults = running_->injector->counts();
   for (const FaultKind kind : BuiltInFaultKinds()) {
     if (!Injects(kind)) result.faults.erase(std::string(kind.name()));
   }
-  if (running_ != nullptr && !plan_.faults.has_value()) {
+  if (running_ != nullptr && running_->own_injector.has_value() && !plan_.faults.has_value()) {
     // A milestone that no run ever reaches is probably never reported.
     std::map<std::string, int> fired;
     const auto add = [&fired](const FaultPlan& faults, int each) {
@@ -441,14 +649,14 @@ RunResult Sim::Result() {
       if (count > 0 || finished_) result.conditions[text] = count > 0;
     }
   }
-  result.sometimes = sometimes_.counts();
+  if (sometimes_.has_value()) result.sometimes = sometimes_->counts();
   result.counters = counters_;
   if (settings_.choices) result.choices = decisions_.made();
   result.trace_log = hash_.log();
   if (paxosstore::sim::Trace* const trace = settings_.recording) {
     trace->seed = seed_;
-    trace->clients = static_cast<uint32_t>(machines_.size() - nodes().size());
-    if (running_ != nullptr) running_->recorder->RecordEnd();
+    trace->clients = static_cast<uint32_t>(clients_.size());
+    if (running_ != nullptr) description_->recorder->RecordEnd();
     if (result.failure.has_value()) trace->failure.emplace().failure = *result.failure;
   }
   return result;
@@ -458,21 +666,25 @@ Plan Sim::WrittenOut() const {
   Plan plan = plan_;
   if (running_ == nullptr) return plan;
   plan.faults = running_->injector->plan();
-  std::erase_if(*plan.faults, [this](const Fault& fault) {
-    return fault.at > Instant() + description_->fault_time;
-  });
+  std::erase_if(*plan.faults,
+                [this](const Fault& fault) { return fault.at > Instant() + running_->fault_time; });
+  if (options_.event_budget > 0) plan.fault_time = running_->fault_time;
+  plan.calm_time = running_->calm_time;
   // Without operations there would never be progress, so a failure of progress keeps them all.
   // A latency bound is a statement about the whole load too.
   const std::string oracle = judge_.failure().value_or(Failure()).oracle;
-  if (description_->workloads.empty() || oracle == kProgressAfterHealing ||
+  if (description_->loops.empty() || oracle == kProgressAfterHealing ||
       oracle == kSomethingAcknowledged || oracle == kLatencyBoundName)
     return plan;
   plan.operations = totals_.operations;
   std::erase_if(*plan.operations, [this](const ListedOperation& operation) {
     return running_->operations_done.contains(operation.client);
   });
-  plan.calm_time = running_->calm_time;
   return plan;
+}
+
+Counts Sim::BuggifyCounts() const {
+  return running_ != nullptr && running_->buggify ? running_->buggify->counts() : Counts();
 }
 
 }  // namespace paxsim

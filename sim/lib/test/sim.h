@@ -2,9 +2,11 @@
 // them and then calls Run, which goes through these phases:
 //
 //   1. The faults happen while the clients work.
-//   2. All faults end. The clients continue until the system has answered them again.
-//   3. The clients stop. The AfterHealing conditions must become true.
-//   4. The Finally conditions and the histories are checked.
+//   2. All faults end, and the system has Options::grace to recover.
+//   3. In the calm phase, the clients continue until the system has answered them again.
+//   4. The clients stop. The AfterHealing conditions must become true.
+//   5. The steps of Then, ThenCheck and Finally run, in the order of these calls.
+//   6. The histories and the latencies are checked.
 //
 // A test may also drive the run itself, with RunFor, Do, Inject and the functions of Simulation,
 // before it calls Run. When the run fails or reaches the end that a replay asks for, the function
@@ -62,8 +64,17 @@ class Predicate {
   std::function<std::string()> check_;
 };
 
-class Sim final : public Simulation {
+// The arguments that a subclass of Sim passes on.
+struct SimSetup {
+  Options options = {};
+  Plan plan = {};
+  RunSettings settings = {};
+};
+
+class Sim : public Simulation {
  public:
+  class Workload;
+
   explicit Sim(uint64_t seed, Options options = {}, Plan plan = {}, RunSettings settings = {});
   ~Sim() override;
   // Returns the newest Sim that exists, or null.
@@ -90,6 +101,20 @@ class Sim final : public Simulation {
   std::vector<NodeId> Nodes(uint32_t count) {
     return AddNodes(count, [](Node& node) { node.Make<Server>(node); });
   }
+  // Adds a node whose machine is a T(Simulation*, NodeId, arguments...), and returns that. T is a
+  // Computer, which runs whole programs, or your own subclass of Host.
+  template <typename T, typename... Arguments>
+  T& AddMachine(Arguments&&... arguments) {
+    return Make<T>(this, NewNode("AddMachine"), std::forward<Arguments>(arguments)...);
+  }
+  // Creates an object that lives as long as this Sim. The locals of a test end too early for a
+  // workload, an injector or a recorder, which Result still uses.
+  template <typename T, typename... Arguments>
+  T& Make(Arguments&&... arguments) {
+    objects_.push_back(std::make_shared<T>(std::forward<Arguments>(arguments)...));
+    return *static_cast<T*>(objects_.back().get());
+  }
+  // Returns a machine that Nodes, Clients or AddClient has added.
   Node& node(NodeId id);
   // Returns the T of the node's running process, or null while the node is down or starting.
   template <typename T>
@@ -103,6 +128,10 @@ class Sim final : public Simulation {
   // Adds a client that performs only what Do gives it. This may be called during
   // the run.
   Client& AddClient();
+  // Makes `workload` the clients of the run, instead of those of the function above.
+  void Clients(Workload* workload);
+  // Makes `recorder` fill RunSettings::recording, for a system that knows more about its messages.
+  void RecordWith(Recorder* recorder);
 
   // --- Faults ---
 
@@ -116,6 +145,9 @@ class Sim final : public Simulation {
               FaultLimits limits = {}) {
     AddFaults(swarm, /*is_swarm=*/true, time, limits);
   }
+  // Makes the first phase last for `time`, with the faults of `injector` instead of any others. The
+  // event budget leaves time for the faults in `needed`.
+  void FaultsFrom(Injector* injector, Duration time, const FaultPlan& needed = {});
   // Makes `handler` carry out the faults of a kind that the test defines; see FaultsOfKind. The
   // handler runs between the events of the nodes. It can give a node work with Process::Spawn.
   void OnFault(FaultKind kind, std::function<void(const Fault&)> handler);
@@ -144,6 +176,14 @@ class Sim final : public Simulation {
   // Adds to the counter `name`, which reports show.
   void Count(std::string_view name, uint64_t amount = 1) { counters_[std::string(name)] += amount; }
 
+  // --- Further phases, which follow when the clients have stopped ---
+
+  // Adds a phase. It may inject faults and advance the run.
+  void Then(std::function<void()> phase);
+  // Adds a check of what has happened so far, which reports to Fail and must not advance the run.
+  // Like that of a history, it also runs if the run is stopped earlier, as shrinking does.
+  void ThenCheck(std::function<void()> check);
+
   // --- Running. The first of these calls starts the nodes, the clients and the faults. ---
 
   // Runs the remaining phases.
@@ -154,68 +194,127 @@ class Sim final : public Simulation {
   void RunTo(Instant deadline) { RunFor(deadline - now()); }
   // Runs until `condition` is true. Returns false if that takes longer than `limit`.
   bool RunUntil(absl::FunctionRef<bool()> condition, Duration limit);
+  // Runs until `condition` is true, which is evaluated only once in each `interval`. If that takes
+  // longer than `limit`, aborts the run in the name of the oracle `name`.
+  void Await(const std::string& name, Duration limit, Duration interval,
+             const Predicate& condition);
+  // Calls Fail and ends the run, even if it should continue past this failure. REQUIRES: the
+  // caller is the test or a phase, not a node or an oracle.
+  [[noreturn]] void Abort(std::string name, std::string what);
   // Runs until `client` has performed `operation`. Fails the run if that takes more than a minute.
   void Do(Client& client, std::function<void(Client&)> operation);
   // These are the functions of Simulation, except that they begin the run first.
-  void Crash(NodeId id) { Begin(), Simulation::Crash(id); }
-  void KillProcess(NodeId id) { Begin(), Simulation::KillProcess(id); }
-  void Pause(NodeId id) { Begin(), Simulation::Pause(id); }
-  void Start(NodeId id) { Begin(), Simulation::Start(id); }
-  void Restart(NodeId id) { Begin(), Simulation::Restart(id); }
+  void Crash(NodeId id) { BeginIfOwner(), Simulation::Crash(id); }
+  void KillProcess(NodeId id) { BeginIfOwner(), Simulation::KillProcess(id); }
+  void Pause(NodeId id) { BeginIfOwner(), Simulation::Pause(id); }
+  void Start(NodeId id) { BeginIfOwner(), Simulation::Start(id); }
+  void Restart(NodeId id) { BeginIfOwner(), Simulation::Restart(id); }
   // Injects `fault` now, and ends it after Fault::lasts if that is set.
   void Inject(const Fault& fault);
 
   // --- Results ---
 
+  // Calls `body`, which must call Run. It returns normally however the run ends, and turns a death
+  // of `body` into a failure. PAXSIM_TEST does this.
+  void Execute(absl::FunctionRef<void()> body);
   // Returns true if Run has returned.
   bool finished() const { return finished_; }
   RunResult Result();
   // Returns the faults and operations of the run so far, with which the same seed repeats it.
   Plan WrittenOut() const;
+  // Returns how often each buggify point has fired.
+  Counts BuggifyCounts() const;
+
+ protected:
+  // A subclass may call AddNode and own the hosts. `link` and `disk` replace the latencies and the
+  // disk profile of the options.
+  Sim(uint64_t seed, const LinkOptions& link, const DiskOptions& disk, SimSetup setup);
+  void OnSend(NodeId from, paxosstore::ShardId shard, NodeId to, const Frame& frame) override;
+  // An override must call this function.
+  void OnEventEnded() override;
 
  private:
-  struct Oracle {
+  struct NamedPredicate {
     std::string name;
     Predicate condition;
     Duration limit = {};
   };
   struct Description;
   struct Running;
+  class FiberClients;
 
+  NodeId NewNode(const char* what);
+  Node* FindNode(NodeId id);
   std::vector<NodeId> AddNodes(uint32_t count, std::function<void(Node&)> main);
   void AddFaults(std::vector<FaultFamily> families, bool is_swarm, Duration time,
                  FaultLimits limits);
   // Returns the description of the run. `what` names the caller, for the error if the run has
   // begun.
-  Description& Describe(const char* what);
+  Description& DescriptionFor(const char* what);
   void Begin();
-  void RunClient(Client& client, const std::function<void(Client&)>& operation, Duration think);
+  // A subclass that owns all hosts may also start and stop them outside a run.
+  void BeginIfOwner();
+  FaultPlan PlanFamilies();
+  // Runs for `length`. With an event budget, returns as soon as `is_enough` is true.
+  void RunWithinBudget(Duration length, absl::FunctionRef<bool()> is_enough);
+  void RunFaultPhase();
+  void RunGracePeriod();
   void RunCalmPhase();
   void CheckHistories();
   void CheckLatencies();
   // Returns the violation that `oracle` finds, or "".
-  std::string Evaluate(const Oracle& oracle);
+  std::string Evaluate(const NamedPredicate& oracle);
   // Fails the run because of `death`, and names the process or the oracle that has died.
   void Blame(const Death& death);
+  // Calls RunGuarded, or with Options::unwind only `code`.
+  std::optional<Death> RunCaught(absl::FunctionRef<void()> code);
   // Runs `check`, and fails the run if it dies.
   void RunCheck(absl::FunctionRef<void()> check);
   [[noreturn]] void EndRun();
-  void OnSend(NodeId from, paxosstore::ShardId shard, NodeId to, const Frame& frame) override;
-  void OnEventEnded() override;
 
   const Options options_;
   const Plan plan_;
   const RunSettings settings_;
   Sim* const previous_;
-  SometimesCounter sometimes_;
+  std::optional<SometimesCounter> sometimes_;  // counts from Execute or the first event on
   Counts counters_;
   ClientTotals totals_;
   std::vector<std::unique_ptr<HistoryBase>> histories_;
   const std::unique_ptr<Description> description_;
-  std::vector<std::unique_ptr<Node>>
-      machines_;                      // the nodes and then the clients, indexed by id - 1
-  std::unique_ptr<Running> running_;  // null until the run begins
+  std::vector<std::unique_ptr<Node>> machines_;  // those of Nodes, and then the clients
+  std::vector<Client*> clients_;
+  std::vector<std::shared_ptr<void>> objects_;  // those of Make
+  std::unique_ptr<Running> running_;            // null until the run begins
   bool finished_ = false;
+};
+
+// The clients of a run, for a system whose clients Sim::Clients cannot describe. Sim::Run calls
+// these functions in this order. Pause, CheckProgress and Stop may advance the run.
+class Sim::Workload {
+ public:
+  virtual ~Workload() = default;
+  // Starts the clients. The nodes have just been started.
+  virtual void Start() = 0;
+  // Returns the length of the grace period, which begins now. `grace` is Options::grace.
+  virtual Duration BeginGrace(Duration grace) { return grace; }
+  // Returns true if a run with an event budget needs no more load in its grace period.
+  virtual bool HasRecovered() { return false; }
+  // Pauses the clients, and advances the run until the system must answer again. `end` is the end
+  // of the grace period. It lies in the future only if the run has an event budget.
+  virtual void Pause(Instant end) = 0;
+  // Resumes the clients for the calm phase.
+  virtual void ExpectAnswers() = 0;
+  // Returns true if the calm phase has had `count` answers for each client.
+  virtual bool HasAnswers(uint32_t count) = 0;
+  // Fails the run if the system has not answered in the calm phase.
+  virtual void CheckProgress() {}
+  // Keeps the clients from beginning operations, and waits for the open ones.
+  virtual void Stop() = 0;
+  // Returns the counts and the requests so far. This may be called at any time.
+  virtual ClientTotals Totals() = 0;
+  // Returns further lines for the failure of a latency bound. `request` is the index of the guilty
+  // request in ClientTotals::requests.
+  virtual std::string Blame(size_t /*request*/) { return ""; }
 };
 
 // The name of the oracle of Options::require_progress.

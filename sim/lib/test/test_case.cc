@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "sim/lib/process/guard.h"
 #include "sim/lib/shrink/minimise.h"
 #include "sim/lib/test/forked_run.h"
 #include "sim/lib/trace/story_text.h"
@@ -22,20 +21,7 @@ TestOutcome TestCase::ExecuteHere(uint64_t seed, RunSettings settings) const {
     settings.trace = [&outcome](const std::string& line) { outcome.log.push_back(line); };
   if (settings.recording != nullptr) settings.recording = &outcome.trace;
   Sim sim(seed, options, plan, settings);
-  const std::optional<Death> death = RunGuarded([&] {
-    try {
-      body_(sim);
-      if (!sim.finished()) sim.Fail("misuse", "the test has not called sim.Run()");
-    } catch (const RunEnded&) {
-    } catch (const LastEventReached&) {
-      Process::LeaveEvent();
-    } catch (const std::exception&) {
-      throw;
-    } catch (...) {
-      sim.Fail("exception", "something other than a std::exception was thrown");
-    }
-  });
-  if (death.has_value()) sim.Fail(death->oracle, death->what);
+  sim.Execute([&] { body_(sim); });
   outcome.result = sim.Result();
   outcome.written_out = sim.WrittenOut();
   const DiskCounters disks = sim.disk_counters();

@@ -39,14 +39,13 @@ bool HasAcknowledged(const History& history) {
 }  // namespace
 
 NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
-                         NodePrograms programs)
-    : Simulation(seed, world.link, world.disk),
+                         NodePrograms programs, ::paxsim::SimSetup setup)
+    : Sim(seed, world.link, world.disk, std::move(setup)),
       world_(std::move(world)),
       options_(std::move(options)),
       programs_(std::move(programs)),
       history_(static_cast<uint32_t>(world_.objects.size())) {
   options_.server.has_limited_users = true;
-  if (world_.record) hash_.StartRecording();
   for (uint32_t i = 1; i <= world_.nodes; ++i) AddStation(AddNode(), "n" + std::to_string(i));
   for (const NodeId node : nodes()) {
     for (const NodeId other : nodes()) {

@@ -15,8 +15,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/machines/simulation.h"
 #include "sim/lib/system/computer.h"
+#include "sim/lib/test/sim.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/nodes/cluster_status.h"
 #include "sim/store/nodes/node_certificates.h"
@@ -27,11 +27,12 @@
 
 namespace paxosstore::sim {
 
-class NodeCluster final : public Simulation {
+class NodeCluster final : public ::paxsim::Sim {
  public:
   // Creates the machines, and writes the configuration file and the secret of each initial member.
   // The other nodes have neither, and no command, until an operator sets them up.
-  NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options, NodePrograms programs);
+  NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options, NodePrograms programs,
+              ::paxsim::SimSetup setup = {});
   ~NodeCluster() override;
 
   const WorldOptions& world() const { return world_; }

@@ -164,8 +164,13 @@ RealReport RealRun::Finish(uint64_t seed, uint64_t budget) {
   run.nodes = scenario_.world.nodes;
   run.starts = testbed_->cluster().starts();
   run.clients = totals_.counters;
-  run.faults = testbed_->injector().counts();
+  run.answered = run.clients.ok;
+  run.unknown = run.clients.unknown;
+  run.not_done = run.clients.not_done;
+  run.fault_events = testbed_->injector().counts();
   run.network = testbed_->links();
+  run.performance = {run.network.sent, run.network.bytes, 0, 0, {}};
+  DeriveCounts(&run);
   run.history = SplitByKey(Record(history_.whole(), ObjectNames(scenario_.workload)));
   if (report_.figures.has_value()) report_.figures->took = TimesOf(*run.history);
   AddWallTimes(testbed_->injector().done(), history_.clock().WallAt(Instant{}).ms, &*run.history);

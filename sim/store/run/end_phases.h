@@ -4,7 +4,6 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 
-#include "absl/functional/function_ref.h"
 #include "core/runtime/time.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/faults/store_injector.h"
@@ -22,10 +21,6 @@ ORACLE_PROMISE(
     kRepairEndsName, "repair ends under load",
     "Damage that nobody reads is found and repaired in bounded time, even while clients write.");
 
-// A function that advances the simulation by the given time. It returns false if the run is over,
-// because it has failed or reached RunOptions::until.
-using PassFn = absl::FunctionRef<bool(Duration)>;
-
 // Returns true if the failover, idle and repair phases can be run on `world`: no node runs another
 // build in a separate process, the links lose nothing, and no node has damage that it may be unable
 // to repair.
@@ -36,21 +31,20 @@ bool IsFitForEndPhases(World& world);
 bool SuitsFailoverPhase(const WorldOptions& options);
 
 // Measures how much longer a request takes just after a node has stopped without closing its
-// connections. The run fails if that is more than the round trips of the slower path. Returns false
-// if the run is over. REQUIRES: the clients have stopped.
-bool RunFailoverPhase(World& world, StoreInjector& injector, PassFn pass);
+// connections. The run fails if that is more than the round trips of the slower path.
+// REQUIRES: the clients have stopped.
+void RunFailoverPhase(World& world, StoreInjector& injector);
 
 // Leaves the cluster without load until it has finished its background work and is quiet
 // (sim/store/oracles/idle.h). The run fails if that exceeds a time limit derived from the settings.
-// Returns false if the run is over. REQUIRES: the clients have stopped, and the replicas have
-// converged.
-bool RunIdlePhase(World& world, PassFn pass);
+// REQUIRES: the clients have stopped, and the replicas have converged.
+void RunIdlePhase(World& world);
 
 // Damages one replica while a writer keeps the cluster busy. No client reads the damaged objects.
 // The run fails unless the cluster finds and repairs the damage within a time limit derived from
-// the settings. Returns false if the run is over. Otherwise the last writes may still be in
-// progress. REQUIRES: the idle phase has passed.
-bool RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec, PassFn pass);
+// the settings. The last writes may still be in progress at the end.
+// REQUIRES: the idle phase has passed.
+void RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec);
 
 }  // namespace paxosstore::sim
 

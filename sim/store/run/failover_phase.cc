@@ -27,14 +27,10 @@ struct FailoverCase {
 
 class FailoverPhase {
  public:
-  FailoverPhase(World& world, StoreInjector& injector, PassFn pass)
-      : world_(world), injector_(injector), pass_(pass) {}
+  FailoverPhase(World& world, StoreInjector& injector) : world_(world), injector_(injector) {}
 
-  bool Run() {
-    for (int number = 0; number < kCases; ++number) {
-      if (!Check(DrawCase(number))) return false;
-    }
-    return true;
+  void Run() {
+    for (int number = 0; number < kCases; ++number) Check(DrawCase(number));
   }
 
  private:
@@ -63,43 +59,39 @@ class FailoverPhase {
     return round_trip * 2 + Milliseconds(1) + (sync.base + sync.jitter) * 4;
   }
 
-  bool Check(const FailoverCase& one) {
-    std::optional<Duration> delay;
+  void Check(const FailoverCase& one) {
+    Duration delay;
     for (int trial = 0; trial < kTrials; ++trial) {
       delay = MeasureDelay(one);
-      if (!delay.has_value()) return false;
-      if (*delay <= DelayMax(one)) return true;
+      if (delay <= DelayMax(one)) return;
     }
-    world_.judge().Fail(kFailoverName, std::string(one.writes ? "a write" : "a read") + " at n" +
-                                           ToString(one.asked) + " takes " + ToString(*delay) +
-                                           " longer when n" + ToString(one.dead) +
-                                           " has stopped; " + ToString(DelayMax(one)) +
-                                           " are allowed");
-    return false;
+    world_.Abort(kFailoverName, std::string(one.writes ? "a write" : "a read") + " at n" +
+                                    ToString(one.asked) + " takes " + ToString(delay) +
+                                    " longer when n" + ToString(one.dead) + " has stopped; " +
+                                    ToString(DelayMax(one)) + " are allowed");
   }
 
-  // Returns how much longer the request takes when a node has stopped, or nullopt if the run is
-  // over. All nodes restart first, so that no earlier fault affects their round-trip estimates.
-  std::optional<Duration> MeasureDelay(const FailoverCase& one) {
+  // Returns how much longer the request takes when a node has stopped.
+  // All nodes restart first, so that no earlier fault affects their round-trip estimates.
+  Duration MeasureDelay(const FailoverCase& one) {
     for (const NodeId node : world_.nodes()) Inject(faults::kKillProcess, node);
     for (const NodeId node : world_.nodes()) Inject(faults::kRestart, node);
-    if (!pass_(random_.Between(Seconds(1), Seconds(2)))) return std::nullopt;
-    std::optional<Duration> usual;
+    world_.RunFor(random_.Between(Seconds(1), Seconds(2)));
+    Duration usual;
     for (int i = 0; i < kWarmUpRequests; ++i) {
-      if (!Time(one.writer, one.key, /*writes=*/true)) return std::nullopt;
+      Time(one.writer, one.key, /*writes=*/true);
       usual = Time(one.asked, one.key, one.writes);
     }
-    if (!usual.has_value() || !Time(one.writer, one.key, /*writes=*/true)) return std::nullopt;
+    Time(one.writer, one.key, /*writes=*/true);
     Inject(faults::kPause, one.dead);
-    const std::optional<Duration> took = Time(one.asked, one.key, one.writes);
+    const Duration took = Time(one.asked, one.key, one.writes);
     Inject(faults::kResume, one.dead);
-    if (!took.has_value()) return std::nullopt;
-    return *took - *usual;
+    return took - usual;
   }
 
-  // Returns how long the node takes to answer a request, or nullopt if the run is over. The oracle
-  // "all requests end" bounds this time.
-  std::optional<Duration> Time(NodeId node, const std::string& key, bool writes) {
+  // Returns how long the node takes to answer a request. The oracle "all requests end" bounds this
+  // time.
+  Duration Time(NodeId node, const std::string& key, bool writes) {
     std::vector<std::string> words = {writes ? "SET" : "GET", key};
     if (writes) words.push_back("value");
     Request request;
@@ -112,9 +104,9 @@ class FailoverPhase {
                                     });
     for (bool had_answer = false; !had_answer;) {
       had_answer = took->has_value();
-      if (!pass_(kRestAfterRequest)) return std::nullopt;
+      world_.RunFor(kRestAfterRequest);
     }
-    return *took;
+    return **took;
   }
 
   void Inject(FaultKind kind, NodeId node) {
@@ -123,7 +115,6 @@ class FailoverPhase {
 
   World& world_;
   StoreInjector& injector_;
-  const PassFn pass_;
   RandomStream random_{SubSeed(world_.seed(), "failover phase"), nullptr};
 };
 
@@ -135,8 +126,8 @@ bool SuitsFailoverPhase(const WorldOptions& options) {
          link.base <= Milliseconds(2) && options.disk.sync_latency.jitter == Duration();
 }
 
-bool RunFailoverPhase(World& world, StoreInjector& injector, PassFn pass) {
-  return !SuitsFailoverPhase(world.options()) || FailoverPhase(world, injector, pass).Run();
+void RunFailoverPhase(World& world, StoreInjector& injector) {
+  if (SuitsFailoverPhase(world.options())) FailoverPhase(world, injector).Run();
 }
 
 }  // namespace paxosstore::sim

@@ -143,7 +143,7 @@ bool IsFitForEndPhases(World& world) {
          std::ranges::all_of(world.nodes(), [&](NodeId node) { return world.undamaged(node); });
 }
 
-bool RunIdlePhase(World& world, PassFn pass) {
+void RunIdlePhase(World& world) {
   const Duration allowed = IdleTimeMax(world);
   const Instant deadline = world.now() + allowed;
   Idle idle(world.options().shard, world.now());
@@ -158,16 +158,14 @@ bool RunIdlePhase(World& world, PassFn pass) {
   std::optional<std::string> work = background.Find(world);
   while (work.has_value() || !idle.IsQuiet(world.now())) {
     if (world.now() >= deadline) {
-      world.judge().Fail(work.has_value() ? kBackgroundWorkEndsName : kIdleName,
-                         "after " + ToString(allowed) + " without clients, " +
-                             work.value_or(idle.last_activity()));
-      return false;
+      world.Abort(work.has_value() ? kBackgroundWorkEndsName : kIdleName,
+                  "after " + ToString(allowed) + " without clients, " +
+                      work.value_or(idle.last_activity()));
     }
-    if (!pass(kIdleCheckEvery)) return false;
+    world.RunFor(kIdleCheckEvery);
     if (auto write = disks.Find(world)) idle.OnActivity(*std::move(write), world.now());
     if (work.has_value()) work = background.Find(world);
   }
-  return true;
 }
 
 }  // namespace paxosstore::sim

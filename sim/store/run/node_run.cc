@@ -1,6 +1,5 @@
-// The phases and final checks of a run with whole nodes.
+// What the clients and the operator of whole nodes do in the phases of Sim::Run.
 #include <algorithm>
-#include <stdexcept>
 #include <utility>
 
 #include "core/base/check.h"
@@ -20,6 +19,7 @@ constexpr char kProgressName[] = "progress after healing";
 constexpr Duration kFoundingEndsAfter = Milliseconds(300);
 // Each step of a procedure has a limit of its own. This one ends a procedure that never stops.
 constexpr Duration kProceduresMax = Seconds(600);
+constexpr Duration kPollEvery = Milliseconds(10);
 
 NodePrograms& InstalledPrograms() {
   static NodePrograms& programs = *new NodePrograms;
@@ -32,10 +32,26 @@ class NodeRun final : public ScenarioRun {
   ~NodeRun() override;
 
  private:
-  void Execute() override;
-  void RunPhases();
+  void Start() override;
+  Duration BeginGrace(Duration grace) override {
+    cuts_.Heal();
+    return grace;
+  }
+  bool HasRecovered() override { return !desk_.Unfinished().has_value(); }
+  void Pause(Instant end) override;
+  void ExpectAnswers() override;
+  bool HasAnswers(uint32_t count) override {
+    return clients_->counters().ok >= answered_before_calm_ + count * scenario_.workload.clients;
+  }
+  void Stop() override {
+    clients_->Stop();
+    AwaitClients();
+  }
+  void AddPhases() override;
+  ClientCounters client_counters() override {
+    return clients_ == nullptr ? ClientCounters() : clients_->counters();
+  }
   void AddCounters(RunReport* report) override {
-    if (clients_ != nullptr) report->clients = clients_->counters();
     report->completed = cluster_.status().completed();
   }
   void Finish() override {
@@ -47,12 +63,10 @@ class NodeRun final : public ScenarioRun {
   // Waits until the initial members serve, and then declares the cluster free of faults.
   void AwaitFounding();
   // Runs until `pending` returns nullopt. If that takes longer than `limit`, fails the run with the
-  // text that `pending` returns. Returns false if the run is over.
-  bool Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending);
-  bool AwaitProcedures();
-  bool AwaitClients();
-  bool Recover();
-  bool CalmPhase();
+  // text that `pending` returns.
+  void Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending);
+  void AwaitProcedures();
+  void AwaitClients();
 
   NodeCluster cluster_;
   const std::unique_ptr<NodeRecorder> recorder_;  // null unless the run is recorded
@@ -64,17 +78,18 @@ class NodeRun final : public ScenarioRun {
   // The clients, which the process on `client_machine_` owns. This is null until that process
   // starts.
   RespClients* clients_ = nullptr;
+  uint64_t answered_before_calm_ = 0;
 };
 
 NodeRun::NodeRun(const Scenario& scenario, uint64_t seed, const RunOptions& options)
-    : ScenarioRun(scenario, seed, options),
-      cluster_(seed, WorldOptionsOf(scenario, options), scenario.node, InstalledPrograms()),
+    : ScenarioRun(scenario, options),
+      cluster_(seed, WorldOptionsOf(scenario, options), scenario.node, InstalledPrograms(),
+               Setup()),
       recorder_(options.recording == nullptr
                     ? nullptr
                     : std::make_unique<NodeRecorder>(&cluster_, options.recording)),
       injector_(&desk_, &procedures_, PlanFaults(scenario, seed)) {
-  Attach(&cluster_, &injector_, &cluster_.history());
-  if (recorder_ != nullptr) injector_.set_observer(recorder_->faults());
+  Attach(&cluster_, &injector_, recorder_.get(), &cluster_.history());
   for (uint32_t client = 1; client <= scenario.workload.clients; ++client)
     client_actors_.push_back(cluster_.queue().AddActor("c" + std::to_string(client)));
   client_machine_.set_command(
@@ -86,7 +101,6 @@ NodeRun::~NodeRun() {
   cluster_.set_trace(nullptr);
   cluster_.set_node_observer(nullptr);
   cluster_.KillProcess(client_machine_.id());
-  buggify_.reset();
 }
 
 int NodeRun::RunClients(System& system) {
@@ -126,90 +140,67 @@ void NodeRun::AwaitFounding() {
   if (status.faults() == 0) status.EndDisturbance();
 }
 
-bool NodeRun::Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending) {
-  for (const Instant end = cluster_.now() + limit;
-       const std::optional<std::string> what = pending();) {
-    if (cluster_.now() >= end) {
-      judge().Fail(kProgressName, *what + " has not ended after " + ToString(limit));
-      return false;
-    }
-    if (!Pass(EventBudget::kCheckEvery)) return false;
-  }
-  return !judge().failed();
+void NodeRun::Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending) {
+  cluster_.Await(kProgressName, limit, kPollEvery, [&] {
+    const std::optional<std::string> what = pending();
+    return what.has_value() ? *what + " has not ended after " + ToString(limit) : "";
+  });
 }
 
-bool NodeRun::AwaitProcedures() {
-  return Await(kProceduresMax, [this] { return desk_.Unfinished(); });
+void NodeRun::AwaitProcedures() {
+  Await(kProceduresMax, [this] { return desk_.Unfinished(); });
 }
 
-bool NodeRun::AwaitClients() {
-  return Await(scenario_.convergence_max, [this]() -> std::optional<std::string> {
+void NodeRun::AwaitClients() {
+  cluster_.RunFor(kPollEvery);
+  Await(scenario_.convergence_max, [this]() -> std::optional<std::string> {
     if (clients_->idle()) return std::nullopt;
     return clients_->DescribeOpenOperation();
   });
 }
 
-// Ends the faults, lets the operator finish, and waits until `paxosctl health` is content.
-bool NodeRun::Recover() {
-  injector_.Heal();
-  if (buggify_.has_value()) buggify_->Stop();
-  const uint64_t before = events();
-  const auto is_over = [&] {
-    return !desk_.Unfinished().has_value() || budget_.PausesClients(events() - before);
-  };
-  if (!PassUntil(scenario_.grace, is_over)) return false;
+void NodeRun::Start() {
+  // With a short time-out, load alone can make the outcome of a request unknown.
+  const bool is_impatient = scenario_.world.shard.request_timeout < ShardOptions().request_timeout;
+  if (buggifies() || is_impatient) cluster_.status().Disturb();
+  cluster_.Start(client_machine_.id());
+  desk_.Begin("the founding", /*exclusive=*/false, [this] { AwaitFounding(); });
+}
+
+// Lets the operator finish, and waits until `paxosctl health` is content.
+void NodeRun::Pause(Instant) {
   clients_->Pause();
-  if (!AwaitProcedures()) return false;
+  AwaitProcedures();
   desk_.Begin("the wait for a healthy cluster", /*exclusive=*/true, [this] {
     if (AwaitHealthy(desk_, scenario_.convergence_max)) return;
     judge().Fail(kProgressName,
                  "the cluster does not become healthy: " + Describe(RunHealth(desk_)));
   });
-  return AwaitProcedures();
+  AwaitProcedures();
+  // A retransmission or a time-out from the fault phase may still be under way.
+  if (!cluster_.status().FaultFreeSince(cluster_.now())) cluster_.RunFor(scenario_.grace);
 }
 
-bool NodeRun::CalmPhase() {
-  // A retransmission or a time-out from the fault phase may still be under way.
-  if (!cluster_.status().FaultFreeSince(cluster_.now()) && !Pass(scenario_.grace)) return false;
+void NodeRun::ExpectAnswers() {
   cluster_.status().EndDisturbance();
   clients_->ExpectAnswers();
-  const Instant begin = cluster_.now();
-  const uint64_t enough =
-      clients_->counters().ok + EventBudget::kCalmOperations * scenario_.workload.clients;
-  if (!PassUntil(calm_time_, [&] { return clients_->counters().ok >= enough; })) return false;
-  calm_time_ = cluster_.now() - begin;
-  clients_->Stop();
-  return Pass(EventBudget::kCheckEvery) && AwaitClients();
+  answered_before_calm_ = clients_->counters().ok;
 }
 
-// An exception that no program catches would abort a real process.
-void NodeRun::Execute() {
-  try {
-    RunPhases();
-  } catch (const std::logic_error& error) {
-    judge().Fail("check",
-                 std::string("a program ends with an uncaught exception: ") + error.what());
-  }
-}
-
-void NodeRun::RunPhases() {
-  // With a short time-out, load alone can make the outcome of a request unknown.
-  const bool is_impatient = scenario_.world.shard.request_timeout < ShardOptions().request_timeout;
-  if (buggify_.has_value() || is_impatient) cluster_.status().Disturb();
-  cluster_.StartAll();
-  cluster_.Start(client_machine_.id());
-  desk_.Begin("the founding", /*exclusive=*/false, [this] { AwaitFounding(); });
-  if (PassFaults() && Recover() && CalmPhase()) {
+void NodeRun::AddPhases() {
+  cluster_.Then([this] {
     clients_->ReadAllKeys();
-    if (Pass(EventBudget::kCheckEvery) && AwaitClients()) {
-      procedures_.RunFinal();
-      if (AwaitProcedures()) clients_->FlushAll();
-      if (Pass(EventBudget::kCheckEvery)) AwaitClients();
-    }
-  }
-  if (clients_ == nullptr || judge().failed()) return;
-  clients_->Finish();
-  CheckLinearizability();
+    AwaitClients();
+    procedures_.RunFinal();
+    AwaitProcedures();
+    clients_->FlushAll();
+    AwaitClients();
+  });
+  cluster_.ThenCheck([this] {
+    if (clients_ == nullptr) return;
+    clients_->Finish();
+    CheckLinearizability();
+  });
 }
 
 }  // namespace

@@ -42,22 +42,21 @@ Write NewKeyWrite(uint64_t number) {
 
 class RepairPhase {
  public:
-  RepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec, PassFn pass)
-      : world_(world), injector_(injector), spec_(spec), pass_(pass) {}
+  RepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec)
+      : world_(world), injector_(injector), spec_(spec) {}
 
   ~RepairPhase() { world_.set_on_message(nullptr); }
 
-  bool Run();
+  void Run();
 
  private:
   using Problem = std::optional<std::string>;
 
-  // The bool functions return false if the run is over.
-  bool Await(Duration limit, absl::FunctionRef<Problem()> find_problem);
-  bool WriteAll(const std::vector<Write>& writes);
-  bool WriteColdObjects();
-  bool StartLoad();
-  bool InflictDamage();
+  void Await(Duration limit, absl::FunctionRef<Problem()> find_problem);
+  void WriteAll(const std::vector<Write>& writes);
+  void WriteColdObjects();
+  void StartLoad();
+  void InflictDamage();
   void LoseFirstQueries();
   void RotColdValue();
   void AlterColdElement();
@@ -72,7 +71,6 @@ class RepairPhase {
   World& world_;
   StoreInjector& injector_;
   const RepairSpec& spec_;
-  const PassFn pass_;
   RandomStream random_{SubSeed(world_.seed(), "repair phase"), nullptr};
   const std::string cold_ = spec_.damage == Damage::kWrongElement ? kColdHash : kColdString;
   // The phase damages or removes `victim_`, and submits its background writes at `writer_`. Both
@@ -83,87 +81,79 @@ class RepairPhase {
   EntryId hot_version_;  // the version of the hot key before the damage
 };
 
-bool RepairPhase::Run() {
+void RepairPhase::Run() {
   std::vector<NodeId> holders = world_.HoldersOf(cold_);
   const uint64_t drawn = random_.Below(holders.size());
   victim_ = holders[drawn];
   writer_ = holders[(drawn + 1) % holders.size()];
-  if (!WriteColdObjects() || !Await(RepairTimeMax(), [&] { return world_.FindDivergence(); }) ||
-      !StartLoad() || !InflictDamage()) {
-    return false;
-  }
+  WriteColdObjects();
+  Await(RepairTimeMax(), [&] { return world_.FindDivergence(); });
+  StartLoad();
+  InflictDamage();
   // A node that has lost its disk must fetch every key that exists when it rejoins. So the time
   // limit for its repair is computed only after it has rejoined.
-  if (spec_.damage == Damage::kLostDisk && !Await(RepairTimeMax(), [&] { return FindRejoining(); }))
-    return false;
-  if (!Await(RepairTimeMax(), [&] { return FindUnrepaired(); })) return false;
+  if (spec_.damage == Damage::kLostDisk) Await(RepairTimeMax(), [&] { return FindRejoining(); });
+  Await(RepairTimeMax(), [&] { return FindUnrepaired(); });
   // The objects that were created during an inventory are recovered right after it. The bound
   // leaves no time to wait for anti-entropy, whose rounds may take minutes.
   const BackgroundTimes times = BackgroundTimesOf(world_);
   const Duration after_inventory =
       Seconds(1) +
       (times.inventory + times.copy) * 4 * int64_t{world_.options().shard.repair_slowdown_max};
-  return Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
-               [&] { return FindRecovering(); });
+  Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
+        [&] { return FindRecovering(); });
 }
 
-bool RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
-  const Instant deadline = world_.now() + limit;
-  for (Problem problem; (problem = find_problem()).has_value();) {
-    if (world_.now() >= deadline) {
-      world_.judge().Fail(kRepairEndsName, "after " + ToString(limit) + ", " + *problem);
-      return false;
-    }
-    if (!pass_(kRepairCheckEvery)) return false;
-  }
-  return true;
+void RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
+  world_.Await(kRepairEndsName, limit, kRepairCheckEvery, [&] {
+    const Problem problem = find_problem();
+    return problem.has_value() ? "after " + ToString(limit) + ", " + *problem : "";
+  });
 }
 
-bool RepairPhase::WriteAll(const std::vector<Write>& writes) {
+void RepairPhase::WriteAll(const std::vector<Write>& writes) {
   const BackgroundWriter writer(&world_, writer_, Duration(), [&writes](uint64_t number) {
     return number < writes.size() ? writes[number] : Write();
   });
-  return Await(kRepairSlack + world_.options().shard.request_timeout * 4, [&] {
-    return writer.finished() ? Problem() : "a healthy majority accepts no write";
-  });
+  Await(kRepairSlack + world_.options().shard.request_timeout * 4,
+        [&] { return writer.finished() ? Problem() : "a healthy majority accepts no write"; });
 }
 
-bool RepairPhase::WriteColdObjects() {
+void RepairPhase::WriteColdObjects() {
   std::vector<Write> writes = {{"SET", kColdString, kColdValue},
                                {"HSET", kColdHash, "first", "1", "second", "2"}};
   for (uint64_t field = 0; spec_.load == Load::kHotKey && field < kHotFields; ++field)
     writes.push_back(HotWrite(field));
-  return WriteAll(writes);
+  WriteAll(writes);
 }
 
 // With new keys, the damage comes after the background rounds have passed the old objects. A round
 // that chased the new keys would never return to them.
-bool RepairPhase::StartLoad() {
-  if (spec_.load == Load::kNone) return true;
+void RepairPhase::StartLoad() {
+  if (spec_.load == Load::kNone) return;
   load_.emplace(&world_, writer_, spec_.pause,
                 spec_.load == Load::kHotKey ? HotWrite : NewKeyWrite);
-  if (spec_.load == Load::kHotKey) return true;
+  if (spec_.load == Load::kHotKey) return;
   if (spec_.damage == Damage::kMissedWrites && world_.options().shard.repair_slowdown_max > 1) {
     // Slow disks make the writes slower than usual, so that the replicas throttle their repair.
     for (const NodeId node : world_.nodes())
       injector_.Inject(
           {.at = world_.now(), .kind = faults::kSlowDisk, .node = node, .least = Milliseconds(8)});
-    if (!pass_(BackgroundTimesOf(world_).anti_entropy_round * 2)) return false;
+    world_.RunFor(BackgroundTimesOf(world_).anti_entropy_round * 2);
   }
   const BackgroundTimes times = BackgroundTimesOf(world_);
-  if (spec_.damage == Damage::kMissedWrites) return pass_(times.anti_entropy_round);
-  return spec_.damage != Damage::kLogRot || pass_(times.scrub_round);
+  if (spec_.damage == Damage::kMissedWrites) world_.RunFor(times.anti_entropy_round);
+  if (spec_.damage == Damage::kLogRot) world_.RunFor(times.scrub_round);
 }
 
-bool RepairPhase::InflictDamage() {
+void RepairPhase::InflictDamage() {
   const auto inject = [this](FaultKind kind, NodeId node) {
     injector_.Inject({.at = world_.now(), .kind = kind, .node = node});
   };
   switch (spec_.damage) {
     case Damage::kMissedWrites:
       inject(faults::kIsolate, victim_);
-      if (!WriteAll({{"SET", kColdString, "missed"}, {"HSET", kColdHash, "third", "3"}}))
-        return false;
+      WriteAll({{"SET", kColdString, "missed"}, {"HSET", kColdHash, "third", "3"}});
       // Without a reset, messages that are queued in a connection would still arrive.
       inject(faults::kResetConnections, victim_);
       inject(faults::kUnblock, NodeId());
@@ -186,7 +176,6 @@ bool RepairPhase::InflictDamage() {
     case Damage::kNone:
       break;
   }
-  return true;
 }
 
 // Resets the victim's connections when it sends its first read query. It then has to repeat the
@@ -303,8 +292,8 @@ RepairPhase::Problem RepairPhase::FindRecovering() {
 
 }  // namespace
 
-bool RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec, PassFn pass) {
-  return RepairPhase(world, injector, spec, pass).Run();
+void RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec) {
+  RepairPhase(world, injector, spec).Run();
 }
 
 }  // namespace paxosstore::sim

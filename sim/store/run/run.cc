@@ -4,6 +4,7 @@
 
 #include "sim/lib/kernel/check_guard.h"
 #include "sim/lib/run/stated_oracles.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/scenario_run.h"
 
 namespace paxosstore::sim {
@@ -22,19 +23,27 @@ RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions&
   return MakeRun(drawn, seed, options)->Complete(scenario);
 }
 
+void DeriveCounts(RunReport* report) {
+  report->faults = report->fault_events;
+  for (const FaultKind& kind : StoreFaultKinds()) {
+    if (!Injects(kind)) report->faults.erase(std::string(kind.name()));
+  }
+  report->counters = report->completed;
+  report->counters[kEntriesCounter] = report->entries_chosen;
+  report->counters[kProbedImagesCounter] = report->probed_images;
+}
+
 Scenario WrittenOut(const Scenario& scenario, const RunReport& report) {
   Scenario written = DrawSwarm(scenario, report.seed);
   written.campaign_weight = 0;
   written.faults = {};
-  written.fault_time = report.tape->fault_time;
-  written.calm_time = report.tape->calm_time;
+  written.fault_time = report.plan.fault_time.value_or(written.fault_time);
+  written.calm_time = report.plan.calm_time;
   written.event_budget = 0;
-  written.events = report.tape->plan;
-  std::erase_if(written.events,
-                [&](const Fault& event) { return event.at > Instant() + written.fault_time; });
+  written.events = *report.plan.faults;
   // A latency bound is a statement about the whole load, so the clients keep drawing it.
   if (report.failure.has_value() && report.failure->oracle == kLatencyBoundName) return written;
-  written.workload.script = report.tape->operations;
+  written.workload.script = report.operations;
   return written;
 }
 

@@ -21,31 +21,13 @@
 
 namespace paxosstore::sim {
 
-struct RunOptions {
-  // If set, the run stops at this virtual time, and only what has happened until then is checked.
-  std::optional<Instant> until;
-  // If set, the run stops after the event with this number, without its final checks.
-  std::optional<uint64_t> last_event;
-  // If set, some random choices differ from those of the seed.
-  std::optional<Variation> variation;
-  // The run continues past violations that contain one of these texts (Judge::ContinuePast). A
-  // failed CHECK that contains one ends the run without failing it.
-  std::vector<std::string> continue_past;
-  // Whether to log every event and random draw in RunReport::trace_log, for comparing two runs.
-  bool record = false;
-  // Whether to record the run's faults, client operations and random choices in RunReport::tape,
-  // for shrinking.
-  bool tape = false;
+// A failed CHECK that matches RunSettings::continue_past ends the run without failing it.
+struct RunOptions : RunSettings {
   // Whether to return the clients' operations and their results in RunReport::history.
   bool history = false;
   // If set, this callback receives every report of a node's action (a promise, a sent message, an
   // answer) that the oracles check. It slows the run down.
   std::function<void(Instant, const Report&)> hear;
-  // If set, this callback receives a human-readable log of the run, one line per event.
-  std::function<void(const std::string&)> trace;
-  // If not null, the run is recorded here for visualization, except for Trace::replay. The trace
-  // must be empty at the start. Recording slows the run down.
-  Trace* recording = nullptr;
   // Creates the replicas of guest nodes, which run in a separate process and may be another build.
   // Null if the run has no guests.
   ReplicaMaker* guests = nullptr;
@@ -61,7 +43,7 @@ RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions&
 
 // Returns an explicit version of the scenario: the settings, faults and client operations that the
 // run in `report` drew at random are listed as fixed ones. With the same seed it runs in the same
-// way. REQUIRES: the report was made with RunOptions::tape.
+// way. REQUIRES: the report was made with RunSettings::choices.
 Scenario WrittenOut(const Scenario& scenario, const RunReport& report);
 
 // Returns the name of an actor in the run of `scenario` with `seed`, for FirstDifference.

@@ -48,7 +48,7 @@ struct Scenario {
   Duration calm_time = Seconds(2);
   Duration convergence_max = Seconds(30);
   // The approximate number of simulator events that a run should take. Its phases end early to meet
-  // this budget (event_budget.h). 0 means that the phases have their full lengths.
+  // this budget (Options::event_budget). 0 means that the phases have their full lengths.
   uint64_t event_budget = 0;
   // Whether the run ends with a phase that measures the delay of requests after a node stops. The
   // phases of `idle` and `repair` may follow it, in this order (end_phases.h).

@@ -1,4 +1,4 @@
-// The phases and final checks of a run at the level of shards.
+// What the clients and the oracles of the level of shards do in the phases of Sim::Run.
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -25,8 +25,8 @@ constexpr Duration kConvergenceStep = Milliseconds(250);
 class ShardRun final : public ScenarioRun {
  public:
   ShardRun(const Scenario& scenario, uint64_t seed, const RunOptions& options)
-      : ScenarioRun(scenario, seed, options),
-        world_(seed, WorldOptionsOf(scenario, options)),
+      : ScenarioRun(scenario, options),
+        world_(seed, WorldOptionsOf(scenario, options), Setup()),
         recorder_(options.recording == nullptr
                       ? nullptr
                       : std::make_unique<StoreRecorder>(&world_, options.recording)),
@@ -35,8 +35,7 @@ class ShardRun final : public ScenarioRun {
         clients_(&world_, scenario.workload, OperationLog(),
                  recorder_ == nullptr ? nullptr : recorder_->clients(), LoadLua(&world_.judge()),
                  &cuts_) {
-    Attach(&world_, &injector_, &world_.history());
-    if (recorder_ != nullptr) injector_.set_observer(recorder_->faults());
+    Attach(&world_, &injector_, recorder_.get(), &world_.history());
     if (options_.hear || recorder_ != nullptr || injector_.listens()) {
       world_.watch().set_tap([this](const sim::Report& heard) {
         if (recorder_ != nullptr) recorder_->Hear(heard);
@@ -44,21 +43,33 @@ class ShardRun final : public ScenarioRun {
         if (options_.hear) options_.hear(world_.now(), heard);
       });
     }
-    if (buggify_.has_value()) world_.no_gap().SetRareChoicesUntil(Health::kForEver);
+    if (buggifies()) world_.no_gap().SetRareChoicesUntil(Health::kForEver);
   }
-  ~ShardRun() override { buggify_.reset(); }
 
  private:
-  void Execute() override;
+  void Start() override { clients_.Begin(); }
+  Duration BeginGrace(Duration grace) override;
+  void Pause(Instant end) override {
+    clients_.PauseUntil(end);
+    world_.RunTo(end);
+  }
+  void ExpectAnswers() override;
+  bool HasAnswers(uint32_t count) override { return clients_.AllProgressed(count); }
+  void CheckProgress() override;
+  void Stop() override {
+    clients_.Stop();
+    Converge();
+    has_converged_ = true;
+  }
+  void AddPhases() override;
+  ClientCounters client_counters() override { return clients_.counters(); }
   void AddCounters(RunReport* report) override;
   bool HasLostMajority() override { return !world_.majority_undamaged(); }
   void Finish() override;
 
-  bool GracePeriod();
-  bool CalmPhase();
   // Returns how often the members have changed, summed over all shards.
   uint64_t MemberChanges();
-  bool Converge();
+  void Converge();
   void CheckHistory();
   void CheckBudgets();
   void EndPhases();
@@ -71,49 +82,41 @@ class ShardRun final : public ScenarioRun {
   ClientPool clients_;
   // The number of messages that had been sent when the faults and the buggify points were stopped.
   std::optional<uint64_t> messages_at_healing_;
+  // The counters at the start of the calm phase, or nullopt if the store need not make progress.
+  std::optional<ClientCounters> before_calm_;
+  bool has_converged_ = false;
 };
 
-bool ShardRun::GracePeriod() {
-  injector_.Heal();
-  if (buggify_.has_value()) {
-    buggify_->Stop();
-    world_.no_gap().SetRareChoicesUntil(world_.now());
-  }
+Duration ShardRun::BeginGrace(Duration grace) {
+  cuts_.Heal();
+  if (buggifies()) world_.no_gap().SetRareChoicesUntil(world_.now());
   messages_at_healing_ = world_.network().total().sent;
-  Instant end = world_.now() + scenario_.grace;
   // A link is down until its connection has been made again, which may outlast a short grace
   // period.
+  Duration length = grace;
   for (const NodeId node : world_.nodes()) {
     const Instant connected = world_.network().ConnectedFrom(node);
     if (connected > world_.now())
-      end = std::max(end, connected + std::min(scenario_.grace, Milliseconds(250)));
+      length = std::max(length, connected - world_.now() + std::min(grace, Milliseconds(250)));
   }
-  const uint64_t before = events();
-  if (!PassUntil(end - world_.now(), [&] { return budget_.PausesClients(events() - before); })) {
-    return false;
-  }
-  clients_.PauseUntil(end);
-  return Pass(end - world_.now());
+  return length;
 }
 
-bool ShardRun::CalmPhase() {
+void ShardRun::ExpectAnswers() {
   // If too few disks are undamaged, the store only promises not to be wrong.
-  const bool must_progress = world_.majority_undamaged();
-  if (must_progress) clients_.ExpectAnswers();
-  const ClientCounters before = clients_.counters();
-  const Instant begin = world_.now();
-  clients_.ResetProgress();
-  if (!PassUntil(calm_time_,
-                 [&] { return clients_.AllProgressed(EventBudget::kCalmOperations); })) {
-    return false;
+  if (world_.majority_undamaged()) {
+    clients_.ExpectAnswers();
+    before_calm_ = clients_.counters();
   }
-  calm_time_ = world_.now() - begin;
+  clients_.ResetProgress();
+}
+
+void ShardRun::CheckProgress() {
   const ClientCounters& after = clients_.counters();
-  if (must_progress && after.not_done > before.not_done && after.ok == before.ok) {
+  if (before_calm_ && after.not_done > before_calm_->not_done && after.ok == before_calm_->ok) {
     judge().Fail("progress after healing",
                  "every operation is refused, although " + WhoCouldVote(world_.Abilities()));
   }
-  return !judge().failed();
 }
 
 uint64_t ShardRun::MemberChanges() {
@@ -122,15 +125,14 @@ uint64_t ShardRun::MemberChanges() {
   return changes;
 }
 
-bool ShardRun::Converge() {
-  clients_.Stop();
+void ShardRun::Converge() {
   std::optional<std::string> difference;
   const char* oracle = kConvergenceName;
   const Duration limit =
       std::max(scenario_.convergence_max, BackgroundTimesOf(world_).Convergence());
   for (Duration waited; waited <= limit; waited = waited + kConvergenceStep) {
     const uint64_t changes = MemberChanges();
-    if (!Pass(kConvergenceStep)) return false;
+    world_.RunFor(kConvergenceStep);
     // The operator may have many changes queued, and each of them gets the whole time.
     if (MemberChanges() > changes) waited = {};
     if (!clients_.idle()) {
@@ -146,10 +148,9 @@ bool ShardRun::Converge() {
       oracle = RequestsEnd::kName;
       difference = world_.FindOpenRequest();
     }
-    if (!difference.has_value()) return true;
+    if (!difference.has_value()) return;
   }
-  judge().Fail(oracle, *difference);
-  return false;
+  world_.Abort(oracle, *difference);
 }
 
 void ShardRun::CheckHistory() {
@@ -174,41 +175,47 @@ void ShardRun::CheckBudgets() {
   spent.backoff = options.shard.backoff;
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
-  spent.messages = sent - (buggify_.has_value() ? messages_at_healing_.value_or(sent) : 0);
-  if (!buggify_.has_value()) spent.highest_round = HighestRound(world_.watch().ledger());
+  spent.messages = sent - (buggifies() ? messages_at_healing_.value_or(sent) : 0);
+  if (!buggifies()) spent.highest_round = HighestRound(world_.watch().ledger());
   spent.resident_beyond = world_.resident_beyond();
   const std::optional<std::string> over = OverBudget(spent);
   if (over.has_value()) judge().Fail(kBudgetsName, *over);
 }
 
 void ShardRun::EndPhases() {
-  const auto pass = [this](Duration length) { return Pass(length); };
   if (!IsFitForEndPhases(world_)) return;
-  if (scenario_.failover && !(RunFailoverPhase(world_, injector_, pass) && Converge())) return;
-  if (!scenario_.idle || !RunIdlePhase(world_, pass)) return;
+  if (scenario_.failover) {
+    RunFailoverPhase(world_, injector_);
+    Converge();
+  }
+  if (!scenario_.idle) return;
+  RunIdlePhase(world_);
   if (scenario_.repair.damage == RepairSpec::Damage::kNone) return;
-  if (RunRepairPhase(world_, injector_, scenario_.repair, pass)) Converge();
+  RunRepairPhase(world_, injector_, scenario_.repair);
+  Converge();
 }
 
-void ShardRun::Execute() {
-  world_.StartAll();
-  clients_.Begin();
-  const bool converged = PassFaults() && GracePeriod() && CalmPhase() && Converge();
-  if (converged && scenario_.workload.final_reads && world_.majority_undamaged()) {
-    ReadAllKeys(&world_, scenario_.workload);
-  }
-  if (!judge().failed()) CheckHistory();
-  if (!judge().failed()) CheckBudgets();
-  if (converged && !judge().failed()) EndPhases();
-  if (converged) probe_.Finish();
+void ShardRun::AddPhases() {
+  world_.Then([this] {
+    if (scenario_.workload.final_reads && world_.majority_undamaged())
+      ReadAllKeys(&world_, scenario_.workload);
+  });
+  world_.ThenCheck([this] { CheckHistory(); });
+  world_.ThenCheck([this] { CheckBudgets(); });
+  world_.Then([this] { EndPhases(); });
+  world_.ThenCheck([this] {
+    if (has_converged_) probe_.Finish();
+  });
 }
 
 void ShardRun::AddCounters(RunReport* report) {
   for (const NodeId node : world_.nodes()) report->damaged_nodes += world_.undamaged(node) ? 0 : 1;
   report->entries_chosen = world_.watch().ledger().EntriesChosen();
   report->probed_images = probe_.images();
-  report->latencies = world_.no_gap().latencies();
-  report->clients = clients_.counters();
+  const LatenciesByFault& latencies = world_.no_gap().latencies();
+  for (size_t i = 0; i < latencies.size(); ++i) {
+    if (latencies[i] != Latencies()) report->latencies.emplace(kNodeFaultNames[i], latencies[i]);
+  }
   report->shards = world_.stats();
 }
 

@@ -30,8 +30,8 @@ constexpr Duration kRequestCheckEvery = Seconds(1);
 
 }  // namespace
 
-World::World(uint64_t seed, WorldOptions options)
-    : Simulation(seed, options.link, options.disk),
+World::World(uint64_t seed, WorldOptions options, ::paxsim::SimSetup setup)
+    : Sim(seed, options.link, options.disk, std::move(setup)),
       options_(std::move(options)),
       placement_(PlacementOf(options_)),
       health_(options_.nodes),
@@ -53,7 +53,6 @@ World::World(uint64_t seed, WorldOptions options)
   if (options_.between_regions > Duration()) SeparateRegions();
   network_.set_frame_size(
       [](const Frame& frame) { return WireSize(static_cast<const Message&>(*frame)); });
-  if (options_.record) hash_.StartRecording();
   if (options_.guests == nullptr) WatchTraffic();
   if (options_.old_protocol != 0)
     network_.set_split(std::bind_front(&World::SplitForOldLink, this));
@@ -335,6 +334,7 @@ void World::OnEventEnded() {
     if (const Router* router = host->second->router()) router->CheckInvariants();
   }
   for (Work& check : std::exchange(after_event_, {})) std::move(check)();
+  Sim::OnEventEnded();
 }
 
 }  // namespace paxosstore::sim

@@ -1,9 +1,4 @@
-// A cluster of PaxosStore nodes in a Simulation, with the oracles that check it.
-//
-//   World world(seed, options);
-//   world.StartAll();
-//   world.Crash(NodeId(1));
-//   ASSERT_TRUE(world.RunUntil([&] { return ...; }, Seconds(5)));
+// A cluster of PaxosStore nodes whose shards run in a Sim, with the oracles that check it.
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_WORLD_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_WORLD_H_
 
@@ -21,7 +16,7 @@
 #include "absl/functional/function_ref.h"
 #include "core/cluster/placement.h"
 #include "core/wire/message_bytes.h"
-#include "sim/lib/machines/simulation.h"
+#include "sim/lib/test/sim.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/no_gap.h"
@@ -38,9 +33,11 @@
 
 namespace paxosstore::sim {
 
-class World : public Simulation {
+class World : public ::paxsim::Sim {
  public:
-  World(uint64_t seed, WorldOptions options);
+  using Result = paxosstore::Result;  // Sim::Result would hide this type.
+
+  World(uint64_t seed, WorldOptions options, ::paxsim::SimSetup setup = {});
   ~World() override;
 
   // Kills the node's process and restarts it with the other build, as in an upgrade or a downgrade:

@@ -71,9 +71,6 @@ struct WorldOptions {
   // The factory of guests: replicas that run in other processes, built from other commits. If null,
   // all replicas run in this process. It must outlive the world.
   ReplicaMaker* guests = nullptr;
-  // If true, the world logs everything that decides the run, so that the first difference between
-  // two runs can be found.
-  bool record = false;
 };
 
 // Returns true if the nodes share three zones; node i then lies in zone (i - 1) mod 3. Otherwise

@@ -175,8 +175,9 @@ TEST(StoreCaseTest, ARunThatAKnownFailedCheckEndsPasses) {
 
 TEST(StoreCaseTest, EventsThatEndAFaultAreNotCounted) {
   RunReport report;
-  report.faults = {{"crash", 3}, {"restart", 100}};
-  EXPECT_EQ(ResultOf(report).faults, (Counts{{"crash", 3}}));
+  report.fault_events = {{"crash", 3}, {"restart", 100}};
+  DeriveCounts(&report);
+  EXPECT_EQ(report.faults, (Counts{{"crash", 3}}));
 }
 
 TEST(Signature, PlacesValuesAndDetailsDoNotCount) {

@@ -29,7 +29,9 @@ void ReadAllKeys(World* world, const WorkloadSpec& spec) {
           if (!host.serves()) return;
           host.Submit(std::move(*request), [result](Result got) { *result = std::move(got); });
         });
-    world->RunUntil([&] { return result->has_value(); }, world->options().shard.request_timeout);
+    // These reads also complete the history of a run that RunSettings::until would stop now.
+    world->Simulation::RunUntil([&] { return result->has_value(); },
+                                world->options().shard.request_timeout);
     if (!result->has_value() || (*result)->outcome != Outcome::kOk) return;
     history.EndOk(handle, std::move((*result)->replies), (*result)->version, world->now());
   }

@@ -4,21 +4,12 @@
 #include "core/base/check.h"
 #include "sim/lib/shrink/minimise.h"
 #include "sim/lib/trace/story_text.h"
-#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/planted.h"
-#include "sim/store/run/subject/store_catalogue.h"
 
 namespace paxosstore::sim {
 
 RunReport StoreCase::RunWith(uint64_t seed, const RunSettings& settings, RunOptions options) const {
-  options.until = settings.until;
-  options.last_event = settings.last_event;
-  options.variation = settings.variation;
-  options.continue_past = settings.continue_past;
-  options.record = settings.record;
-  options.tape |= settings.choices;
-  if (settings.trace) options.trace = settings.trace;
-  options.recording = settings.recording;
+  static_cast<RunSettings&>(options) = settings;
   if (options.guests == nullptr && guests_) options.guests = guests_();
   const absl::Cleanup restore = [before = ActivePlantedBug()] { ActivatePlantedBug(before); };
   if (!bug_.empty()) {
@@ -26,13 +17,11 @@ RunReport StoreCase::RunWith(uint64_t seed, const RunSettings& settings, RunOpti
     CHECK(info.has_value());
     ActivatePlantedBug(info->bug);
   }
-  Scenario scenario = scenario_;
-  scenario.may_acknowledge_nothing |= settings.may_acknowledge_nothing;
-  return RunScenario(scenario, seed, options);
+  return RunScenario(scenario_, seed, options);
 }
 
 RunResult StoreCase::Run(uint64_t seed, const RunSettings& settings) const {
-  return ResultOf(RunWith(seed, settings, {}));
+  return RunWith(seed, settings, {});
 }
 
 std::string StoreCase::NameOfActor(uint64_t seed, ActorId actor) const {
@@ -44,9 +33,9 @@ std::unique_ptr<Case> StoreCase::Drawn(uint64_t seed) const {
 }
 
 std::unique_ptr<Case> StoreCase::WrittenOut(uint64_t seed, const RunSettings& settings) const {
-  RunOptions options;
-  options.tape = true;
-  const RunReport report = RunWith(seed, settings, std::move(options));
+  RunSettings with_choices = settings;
+  with_choices.choices = true;
+  const RunReport report = RunWith(seed, with_choices, {});
   return std::make_unique<StoreCase>(sim::WrittenOut(scenario_, report), bug_);
 }
 
@@ -67,36 +56,6 @@ std::vector<std::string> StoreCase::TellStory(uint64_t seed, const RunSettings& 
   recorded.recording = &trace;
   Run(seed, recorded);
   return StoryText(trace, lines_max);
-}
-
-RunResult ResultOf(RunReport report) {
-  RunResult result;
-  result.failure = std::move(report.failure);
-  result.allowed_failure = std::move(report.allowed_failure);
-  result.trace_hash = report.trace_hash;
-  result.events = report.events;
-  result.ended_at = report.ended_at;
-  result.answered = report.clients.ok;
-  result.unknown = report.clients.unknown;
-  result.not_done = report.clients.not_done;
-  result.performance = {report.network.sent, report.network.bytes, report.disks.syncs,
-                        report.disks.bytes_written, report.client_latency};
-  result.faults = std::move(report.faults);
-  for (const FaultKind& kind : StoreFaultKinds()) {
-    if (!Injects(kind)) result.faults.erase(std::string(kind.name()));
-  }
-  result.sometimes = std::move(report.sometimes);
-  result.counters = {{kEntriesCounter, report.entries_chosen},
-                     {kProbedImagesCounter, report.probed_images}};
-  AddCounts(report.completed, &result.counters);
-  result.conditions = std::move(report.conditions);
-  if (report.tape.has_value()) result.choices = std::move(report.tape->made);
-  result.trace_log = std::move(report.trace_log);
-  for (size_t i = 0; i < report.latencies.size(); ++i) {
-    if (report.latencies[i] == Latencies()) continue;
-    result.latencies[std::string(kNodeFaultNames[i])] = report.latencies[i];
-  }
-  return result;
 }
 
 }  // namespace paxosstore::sim

@@ -70,9 +70,6 @@ inline NamedCase CaseOf(const paxsim::NamedScenario& named) {
   return {named.path, std::make_shared<StoreCase>(named.scenario)};
 }
 
-// Returns the part of `report` that every program has, with the counters of StoreCatalogue.
-RunResult ResultOf(RunReport report);
-
 }  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CASE_H_

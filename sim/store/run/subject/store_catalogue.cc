@@ -3,6 +3,7 @@
 #include "sim/store/oracles/node_fault.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/faults/fault_table.h"
+#include "sim/store/run/run_report.h"
 
 namespace paxosstore::sim {
 

@@ -6,9 +6,6 @@
 
 namespace paxosstore::sim {
 
-// The names, in RunResult::counters, of RunReport::entries_chosen and RunReport::probed_images.
-inline constexpr char kEntriesCounter[] = "entries", kProbedImagesCounter[] = "probed_images";
-
 // Returns the store's catalogue without its canaries, which sim/store/run/bugs/canary_bugs.h adds.
 Catalogue StoreCatalogue();
 

@@ -3,6 +3,7 @@
 
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/faults/store_injector.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -27,7 +28,7 @@ class FaultyRun {
   }
   ~FaultyRun() { EXPECT_FALSE(world_.judge().failed()) << world_.judge().failure()->what; }
 
-  World& world() { return world_; }
+  ScriptedWorld& world() { return world_; }
   uint64_t count(FaultKind kind) const { return CountOf(injector_->counts(), kind.name()); }
   void Write(NodeId node) {
     Request request;
@@ -38,7 +39,7 @@ class FaultyRun {
   }
 
  private:
-  World world_;
+  ScriptedWorld world_;
   std::optional<StoreInjector> injector_;
   int writes_ = 0;
 };

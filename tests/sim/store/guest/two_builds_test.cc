@@ -9,8 +9,8 @@
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "sim/store/shards/guest/guests.h"
-#include "sim/store/shards/world.h"
 #include "tests/nightly/nightly.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -106,7 +106,7 @@ TEST_F(OlderBuildTest, AFormatThatIsRaisedAloneIsFound) {
 TEST_F(OlderBuildTest, TheFormatRisesWhenTheLastNodeIsUpgradedAndAllAreConnected) {
   WorldOptions options;
   options.guests = &guests_;
-  World world(1, options);
+  ScriptedWorld world(1, options);
   const auto format_later = [&world] {
     EXPECT_TRUE(world.RunFor(Seconds(2)));
     return world.host(NodeId(1), ShardId(0)).data_format();

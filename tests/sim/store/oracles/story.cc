@@ -6,7 +6,7 @@
 
 #include "core/base/check.h"
 #include "sim/store/clients/workload/client_pool.h"
-#include "sim/store/shards/world.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -30,7 +30,7 @@ WorldOptions ThreeNodes(const WorkloadSpec& spec) {
   return options;
 }
 
-void Live(World& world, ClientPool& clients) {
+void Live(ScriptedWorld& world, ClientPool& clients) {
   world.StartAll();
   clients.Begin();
   world.RunFor(Milliseconds(20));
@@ -51,7 +51,7 @@ Story Story::Record(uint64_t seed, bool unanimous_writes) {
   const WorkloadSpec spec = Contending();
   WorldOptions options = ThreeNodes(spec);
   options.shard.unanimous_writes = unanimous_writes;
-  World world(seed, options);
+  ScriptedWorld world(seed, options);
   {
     ClientPool clients(&world, spec);
     world.watch().set_tap([&story](const Report& report) { story.reports_.push_back(report); });

@@ -4,6 +4,7 @@
 
 #include "sim/store/clients/workload/client_pool.h"
 #include "tests/nightly/nightly.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -23,7 +24,7 @@ Outcome Live(uint64_t seed, const ProbeOptions& options) {
   world_options.objects = ObjectNames(spec);
   world_options.store.segment_bytes = 16 << 10;  // so that segments are cleaned and used again
   world_options.store.syncs_in_flight_max = 1 + seed % 3;
-  World world(seed, world_options);
+  ScriptedWorld world(seed, world_options);
   PowerCutProbe probe(&world, options);
   ClientPool clients(&world, spec);
   world.StartAll();
@@ -83,7 +84,7 @@ TEST_P(LyingLedgers, AreFoundAtTheNextSync) {
   options.objects = ObjectNames(spec);
   options.store.segment_bytes = 64 << 10;
   options.shard.unanimous_writes = false;  // in that schedule a sync comes before any message
-  World world(1, options);
+  ScriptedWorld world(1, options);
   PowerCutProbe probe(&world, {1, 8});
   ClientPool clients(&world, spec);
   world.StartAll();

@@ -17,12 +17,12 @@ TEST(SameQuestions, AsASimulatedClient) {
   scenario.fault_time = Milliseconds(500);
   scenario.grace = scenario.calm_time = Milliseconds(100);
   sim::RunOptions options;
-  options.tape = true;
+  options.choices = true;
   const sim::RunReport report = sim::RunScenario(scenario, kSeed, options);
-  ASSERT_GT(report.tape->operations.size(), 50u);
+  ASSERT_GT(report.operations.size(), 50u);
   sim::Decisions decisions(kSeed, nullptr);
   const sim::CommandMaker commands(&scenario.workload);
-  for (const sim::ScriptedOperation& asked : report.tape->operations) {
+  for (const sim::ScriptedOperation& asked : report.operations) {
     const sim::ActorId actor(FirstClientActor(scenario.world) + asked.client - 1);
     const sim::ClientDraws draws(&decisions, &scenario.workload, actor, scenario.world.nodes);
     sim::RandomStream random = draws.At(sim::purposes::kCommand, asked.number, 0);

@@ -106,7 +106,7 @@ TEST(Run, EveryFaultFamilyOccursSomewhere) {
                                                       : AllBearableFaults(),
                                          seed);
     EXPECT_FALSE(report.failure.has_value()) << seed << ": " << report.failure->what;
-    AddCounts(report.faults, &sum);
+    AddCounts(report.fault_events, &sum);
   }
   for (const FaultKind kind : StoreFaultKinds()) {
     EXPECT_EQ(CountOf(sum, kind.name()) > 0, !ExceedsPromise(kind) && !NeedsWholeNodes(kind))

@@ -1,5 +1,3 @@
-#include "sim/store/run/event_budget.h"
-
 #include <gtest/gtest.h>
 
 #include "sim/store/run/run.h"
@@ -13,45 +11,29 @@ Scenario Budgeted() {
   return scenario;
 }
 
-bool IsLimited(uint64_t seed) {
-  return EventBudget(Budgeted(), seed).EndsFaults(Instant() + Seconds(1), 6000);
-}
-
-uint64_t LimitedSeed() {
-  uint64_t seed = 1;
-  while (!IsLimited(seed)) ++seed;
-  return seed;
-}
-
-TEST(EventBudget, OneSeedInTenKeepsItsWholeFaultPhase) {
-  int unlimited = 0;
-  for (uint64_t seed = 1; seed <= 1000; ++seed) unlimited += IsLimited(seed) ? 0 : 1;
-  EXPECT_NEAR(unlimited, 100, 30);
-}
+// This is not one of the seeds that keep their whole fault phase.
+constexpr uint64_t kLimitedSeed = 1;
 
 TEST(EventBudget, TheFaultPhaseOutlastsListedEvents) {
   Scenario scenario = Budgeted();
-  scenario.events.push_back({.at = Instant() + Seconds(5), .kind = faults::kCrash});
-  const EventBudget budget(scenario, LimitedSeed());
-  EXPECT_FALSE(budget.EndsFaults(Instant() + Seconds(5), 1'000'000));
-  EXPECT_TRUE(budget.EndsFaults(Instant() + Seconds(6), 1'000'000));
+  scenario.events.push_back(
+      {.at = Instant() + Seconds(5), .kind = faults::kCrash, .node = NodeId(1)});
+  EXPECT_EQ(RunScenario(scenario, kLimitedSeed).plan.fault_time, Milliseconds(5500));
 }
 
 TEST(EventBudget, ARunStaysNearItsBudgetAndStillHasACalmPhase) {
-  RunOptions options;
-  options.tape = true;
-  const RunReport report = RunScenario(Budgeted(), LimitedSeed(), options);
+  const RunReport report = RunScenario(Budgeted(), kLimitedSeed);
   EXPECT_FALSE(report.failure.has_value());
   EXPECT_GT(report.events, 6000u);
   EXPECT_LT(report.events, 12'000u);
-  EXPECT_GT(report.tape->calm_time, Duration());
-  EXPECT_LT(report.tape->calm_time, Budgeted().calm_time);
+  EXPECT_GT(report.plan.calm_time, Duration());
+  EXPECT_LT(report.plan.calm_time, Budgeted().calm_time);
 }
 
 TEST(EventBudget, AWrittenOutRunKeepsItsShortenedPhases) {
   RunOptions options;
-  options.tape = true;
-  const RunReport report = RunScenario(Budgeted(), LimitedSeed(), options);
+  options.choices = true;
+  const RunReport report = RunScenario(Budgeted(), kLimitedSeed, options);
   const RunReport again = RunScenario(WrittenOut(Budgeted(), report), report.seed);
   EXPECT_EQ(again.clients.ok, report.clients.ok);
   EXPECT_EQ(again.ended_at, report.ended_at);

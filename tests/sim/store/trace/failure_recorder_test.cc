@@ -9,6 +9,7 @@
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "tests/sim/store/trace/recorded_world.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -177,7 +178,7 @@ TEST_F(Failures, ARunThatPassesHasNone) {
 TracedFailure Recorded(const std::string& oracle, const std::string& what) {
   WorldOptions options;
   options.objects = {"k1", "k10"};
-  World world(1, options);
+  ScriptedWorld world(1, options);
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   world.judge().Fail(oracle, what);
@@ -210,7 +211,7 @@ TEST(FailureWords, ANodeIsFoundByItsWholeName) {
 TEST(FailureWords, OnlyWhatWasToldInThatEventIsToBlame) {
   WorldOptions options;
   options.objects = {"k"};
-  World world(1, options);
+  ScriptedWorld world(1, options);
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   world.StartAll();
@@ -226,7 +227,7 @@ TEST(FailureWords, OnlyWhatWasToldInThatEventIsToBlame) {
 TEST(FailureWords, WhatIsToldAfterTheFailureIsNotToBlame) {
   WorldOptions options;
   options.objects = {"k"};
-  World world(1, options);
+  ScriptedWorld world(1, options);
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   recorder.Hear(AnswerReport{n2, "k", EntryId(4)});
@@ -250,7 +251,7 @@ TEST_F(Failures, AFailedCheckNamesItsNodeAndHasAStackOutsideItsMessage) {
 TEST(FailureWords, AFailedCheckBlamesWhoSpokeLast) {
   WorldOptions options;
   options.objects = {"k"};
-  World world(1, options);
+  ScriptedWorld world(1, options);
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   recorder.Hear(AnswerReport{n2, "k", EntryId(4)});
@@ -263,7 +264,7 @@ TEST(FailureWords, AFailedCheckBlamesWhoSpokeLast) {
 TEST(FailureWords, AnOperationIsFoundByItsWholeName) {
   WorldOptions options;
   options.objects = {"k", "j"};
-  World world(1, options);
+  ScriptedWorld world(1, options);
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   for (const uint64_t sequence : {2, 23}) {
@@ -282,7 +283,7 @@ TEST(FailureWords, AnOperationIsFoundByItsWholeName) {
 TEST(FailureWords, AnOracleThatAsksByItselfBlamesNobodyWhoJustSpoke) {
   WorldOptions options;
   options.objects = {"k"};
-  World world(1, options);
+  ScriptedWorld world(1, options);
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   recorder.Hear(AnswerReport{n2, "k", EntryId(4)});

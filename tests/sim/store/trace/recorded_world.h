@@ -12,6 +12,7 @@
 
 #include "sim/store/run/trace/store_recorder.h"
 #include "tests/sim/store/history/history_builder.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 
@@ -20,9 +21,10 @@ inline const NodeId n1(1), n2(2), n3(3);
 inline bool operator==(Moment a, Moment b) { return a.time == b.time && a.event == b.event; }
 
 // A world of three nodes, none of them started.
-class RecordedWorld : public World {
+class RecordedWorld : public ScriptedWorld {
  public:
-  explicit RecordedWorld(uint64_t seed = 1) : World(seed, Options()), recorder_(this, &trace_) {
+  explicit RecordedWorld(uint64_t seed = 1)
+      : ScriptedWorld(seed, Options()), recorder_(this, &trace_) {
     watch().set_tap([this](const Report& report) { recorder_.Hear(report); });
   }
   ~RecordedWorld() {

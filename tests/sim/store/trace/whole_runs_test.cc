@@ -90,7 +90,7 @@ TEST_P(WholeRun, FaultsSyncsAndChosenEntriesAreThoseThatAreCounted) {
   options.recording = &trace;
   const RunReport report = RunScenario(Harsh(), GetParam(), options);
   uint64_t injected = 0;
-  for (const auto& [kind, count] : report.faults) injected += count;
+  for (const auto& [kind, count] : report.fault_events) injected += count;
   EXPECT_EQ(trace.faults.size(), injected + 1);
   EXPECT_EQ(trace.faults.back().text, "all faults end");
   EXPECT_EQ(trace.chosen.size(), report.entries_chosen);

@@ -10,18 +10,18 @@
 #include <utility>
 #include <vector>
 
-#include "sim/store/shards/world.h"
 #include "tests/sim/store/history/history_builder.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 
 inline const NodeId n1(1), n2(2), n3(3), n4(4), n5(5), n6(6), n7(7);
 
-class Cluster : public World {
+class Cluster : public ScriptedWorld {
  public:
   explicit Cluster(uint32_t nodes = 3, uint64_t seed = 1, bool repair = false)
       : Cluster(Options(nodes, repair), seed) {}
-  Cluster(WorldOptions options, uint64_t seed) : World(seed, std::move(options)) {
+  Cluster(WorldOptions options, uint64_t seed) : ScriptedWorld(seed, std::move(options)) {
     StartAll();
     EXPECT_TRUE(RunUntil([this] { return AllServe(); }, Seconds(1)));
   }

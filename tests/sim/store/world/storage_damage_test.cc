@@ -7,6 +7,7 @@
 #include "sim/store/shards/disk_verbs.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/cluster.h"
+#include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -211,9 +212,9 @@ TEST(StorageDamage, WithoutAMajorityOfWholeDisksOnlySafetyIsLeft) {
 
 // --- Beyond the promise: the oracles must notice that the store cannot ---
 
-class Forgetful : public World {
+class Forgetful : public ScriptedWorld {
  public:
-  Forgetful() : World(1, Options()) {
+  Forgetful() : ScriptedWorld(1, Options()) {
     StartAll();
     RunFor(Milliseconds(500));
   }
