@@ -8,7 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 
 namespace paxosstore {
 

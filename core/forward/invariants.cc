@@ -10,7 +10,6 @@
 #include "core/forward/ordering_queue.h"
 #include "core/forward/replay_guard.h"
 #include "core/forward/replica_lifecycle.h"
-#include "core/forward/request_names.h"
 #include "core/forward/router.h"
 #include "core/forward/shard_directory.h"
 #include "core/forward/stop_notices.h"

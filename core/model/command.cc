@@ -12,7 +12,7 @@
 #include "core/model/keyspace.h"
 #include "core/model/number.h"
 #include "core/model/object_dump.h"
-#include "core/model/pop_options.h"
+#include "core/model/options.h"
 #include "core/model/sources.h"
 #include "core/model/streams/stream_options.h"
 

@@ -1,12 +1,15 @@
-// The options of SET and GETEX, and times in commands.
+// The options of SET, GETEX, LMPOP and ZMPOP, and times and timeouts in commands.
 #ifndef PAXOSSTORE_CORE_MODEL_OPTIONS_H_
 #define PAXOSSTORE_CORE_MODEL_OPTIONS_H_
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "core/model/reply.h"
 
 namespace paxosstore::model {
 
@@ -45,6 +48,23 @@ std::optional<StringOptions> ParseGetexOptions(const std::vector<std::string>& a
 
 // Converts `amount` of `unit` to Unix milliseconds. Returns nullopt on overflow.
 std::optional<int64_t> ToAbsoluteMs(int64_t amount, TimeUnit unit, int64_t now_ms);
+
+// The arguments of LMPOP and ZMPOP: numkeys key [key ...] END [COUNT count].
+struct PopFromFirst {
+  std::span<const std::string> keys;  // the keys to try; the first non-empty one is popped from
+  bool second_end = false;            // true for RIGHT or MAX, false for LEFT or MIN
+  uint64_t count = 1;
+};
+
+// Parses the arguments of LMPOP or ZMPOP into `out`. `first_end` and `second_end` are the keywords
+// for the end to pop from: left and right, or min and max. Returns an error reply, or nullopt on
+// success.
+std::optional<Reply> ParsePopFromFirst(std::span<const std::string> args,
+                                       std::string_view first_end, std::string_view second_end,
+                                       PopFromFirst& out);
+
+// Returns an error reply if the timeout of a blocking command is invalid, or else nullopt.
+std::optional<Reply> CheckTimeout(std::string_view seconds);
 
 }  // namespace paxosstore::model
 

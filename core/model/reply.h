@@ -4,7 +4,10 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
+
+#include "absl/status/statusor.h"
 
 namespace paxosstore::model {
 
@@ -70,6 +73,13 @@ Reply FirstBulk(std::vector<std::string> texts);
 // (integer) 3, "abc", (nil), (error) ERR ... The items of a set are sorted, as their order means
 // nothing.
 std::string ToString(const Reply& reply);
+
+// Encodes replies as bytes. An object stores the replies to its recent requests in this form, so
+// that a retried request gets the original answer.
+std::string EncodeReplies(const std::vector<Reply>& replies);
+// Parses the output of EncodeReplies. Returns InvalidArgument if `bytes` is not exactly one encoded
+// list of replies.
+absl::StatusOr<std::vector<Reply>> DecodeReplies(std::string_view bytes);
 
 }  // namespace paxosstore::model
 

@@ -1,5 +1,5 @@
 paxosstore_library(core_replica
-  SOURCES shard.cc shard_messages.cc context/backlog.cc context/generation_tracker.cc context/heartbeats.cc
+  SOURCES shard.cc context/backlog.cc context/generation_tracker.cc context/heartbeats.cc
     context/invariants.cc context/members.cc context/observer.cc context/peer_health.cc context/read_queries.cc
     context/shard_clock.cc context/shard_core.cc context/unanimity.cc elements/applier.cc elements/comparer.cc
     elements/copier.cc elements/donor.cc elements/element_digest.cc elements/held_entries.cc elements/invariants.cc
@@ -10,7 +10,7 @@ paxosstore_library(core_replica
     objects/planted_jitter.cc objects/read_answers.cc objects/resident_objects.cc objects/row_table.cc objects/sender.cc
     protocol/object_protocol.cc protocol/vote_recovery.cc repair/anti_entropy.cc repair/collector.cc repair/damaged_files.cc
     repair/invariants.cc repair/inventory.cc repair/recovery.cc repair/rejoining.cc repair/scrubber.cc
-    repair/tombstone_summary.cc repair/value_comparer.cc requests/change_watch.cc requests/deadlines.cc requests/evaluator.cc
+    repair/value_comparer.cc requests/change_watch.cc requests/deadlines.cc requests/evaluator.cc
     requests/expiry.cc requests/fairness.cc requests/held_answers.cc requests/invariants.cc requests/long_reads.cc
     requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc requests/waiting.cc
     requests/waiting_order.cc requests/writer.cc rows/active_rows.cc rows/bundle_sender.cc rows/invariants.cc

@@ -5,7 +5,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "core/model/command.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "core/wire/message_to_wire.h"
 
 namespace paxosstore {

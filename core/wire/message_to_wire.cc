@@ -6,7 +6,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 
 namespace paxosstore {
 

@@ -1,9 +1,15 @@
 #include "net/admin/cluster_health.h"
 
 #include <algorithm>
+#include <bitset>
+#include <cstddef>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_format.h"
@@ -11,10 +17,98 @@
 #include "absl/strings/str_split.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
-#include "net/admin/group_health.h"
+#include "core/cluster/member_change.h"
+#include "core/cluster/members_object.h"
+#include "net/admin/cluster_view.h"
 
 namespace paxosstore::admin {
 namespace {
+
+// Determines which groups of slots are available, from their members' reports of which replicas
+// vote.
+struct GroupHealth {
+  struct Votes {
+    size_t counted, replicas;
+  };
+  // The number of slots that are unavailable for lack of a quorum, keyed by the nodes that hold
+  // those slots.
+  std::map<std::vector<NodeId>, uint32_t> unserved;
+  // The nodes that see fewer voting replicas than some slot group has. The value gives both numbers
+  // for one such group.
+  std::map<NodeId, Votes> incomplete;
+};
+
+struct ObjectVoters {
+  SlotGroup group;
+  // The replicas of `group` that some node reports as connected and able to vote.
+  std::vector<NodeId> nodes;
+};
+
+using SlotBits = std::bitset<kSlots>;
+
+void Mark(Slots slots, SlotBits& bits) {
+  for (uint32_t slot = slots.first; slot <= slots.last; ++slot) bits.set(slot);
+}
+
+// A node is judged by the configuration that it uses for quorums, which may not be the newest one.
+void RecordVoters(NodeId node, const ShardView& own, SlotBits& served, GroupHealth& health) {
+  const std::vector<SlotGroup> groups = own.configuration.AllGroups();
+  for (const SlotGroup& voters : *own.voters) {
+    const SlotGroup* const group = FindGroup(groups, voters.slots.first);
+    if (group == nullptr) continue;
+    if (IsQuorum(voters.nodes, *group)) Mark(voters.slots, served);
+    if (voters.nodes.size() < group->nodes.size())
+      health.incomplete[node] = {voters.nodes.size(), group->nodes.size()};
+  }
+}
+
+// Determines from the survey which slots lack a quorum and which nodes miss a voting replica.
+// `reach_all` lists the nodes that report a quorum for all slots; it is the fallback for nodes that
+// do not report their voting replicas, such as older versions.
+GroupHealth JudgeGroups(const Survey& survey, const std::set<NodeId>& reach_all) {
+  GroupHealth health;
+  for (size_t shard = 0; shard < survey.shards().size(); ++shard) {
+    const std::vector<SlotGroup> groups = survey.shards()[shard].Groups();
+    SlotBits served;
+    for (const NodeId node : survey.shards()[shard].configuration.Nodes()) {
+      const absl::StatusOr<ClusterView>& view = survey[node].view;
+      if (view.ok() && view->shards[shard].voters.has_value()) {
+        RecordVoters(node, view->shards[shard], served, health);
+        continue;
+      }
+      for (const SlotGroup& group : groups) {
+        if (group.Has(node) && reach_all.contains(node)) Mark(group.slots, served);
+      }
+    }
+    for (const SlotGroup& group : groups) {
+      for (uint32_t slot = group.slots.first; slot <= group.slots.last; ++slot) {
+        const bool is_of_shard = slot % survey.shards().size() == shard;
+        if (is_of_shard && !served[slot]) ++health.unserved[group.nodes];
+      }
+    }
+  }
+  return health;
+}
+
+// Returns the voters in the group of `object`, or nullopt if no node has reported them.
+std::optional<ObjectVoters> VotersOn(std::string_view object, const Survey& survey) {
+  // The objects that record the members are not placed by their slot.
+  if (object.starts_with(kMembersObjectPrefix)) return std::nullopt;
+  const uint32_t slot = SlotOfObject(object);
+  const size_t shard = slot % survey.shards().size();
+  const std::vector<SlotGroup> groups = survey.shards()[shard].Groups();
+  const SlotGroup* const group = FindGroup(groups, slot);
+  if (group == nullptr) return std::nullopt;
+  std::set<NodeId> voting;
+  for (const NodeId node : group->nodes) {
+    const absl::StatusOr<ClusterView>& view = survey[node].view;
+    if (!view.ok() || !view->shards[shard].voters.has_value()) continue;
+    if (const SlotGroup* const seen = FindGroup(*view->shards[shard].voters, slot))
+      voting.insert(seen->nodes.begin(), seen->nodes.end());
+  }
+  if (voting.empty()) return std::nullopt;
+  return ObjectVoters{*group, {voting.begin(), voting.end()}};
+}
 
 // Summarizes the shards of which one node is a member.
 struct Holdings {

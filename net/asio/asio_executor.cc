@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <iterator>
+#include <memory>
 #include <utility>
 
 #include "absl/cleanup/cleanup.h"
@@ -10,6 +12,8 @@
 
 namespace paxosstore::net {
 namespace {
+
+constexpr size_t kCompactMin = 256;
 
 using SteadyClock = std::chrono::steady_clock;
 
@@ -31,6 +35,95 @@ Instant SteadyNow() {
 }
 
 }  // namespace
+
+Mailbox::~Mailbox() {
+  std::vector<Work> dropped;
+  TakeAll(&dropped);
+}
+
+void Mailbox::Put(std::vector<Work> work) {
+  auto* const parcel = new Parcel{std::move(work), newest_};
+  while (!newest_.compare_exchange_weak(parcel->next, parcel)) {
+  }
+}
+
+void Mailbox::TakeAll(std::vector<Work>* taken) {
+  if (empty()) return;
+  Parcel* oldest = nullptr;
+  for (Parcel* rest = newest_.exchange(nullptr); rest != nullptr;) {
+    Parcel* const parcel = std::exchange(rest, rest->next);
+    parcel->next = std::exchange(oldest, parcel);
+  }
+  while (oldest != nullptr) {
+    const std::unique_ptr<Parcel> parcel(std::exchange(oldest, oldest->next));
+    std::ranges::move(parcel->work, std::back_inserter(*taken));
+  }
+}
+
+bool TimerHeap::Later(const Element& a, const Element& b) {
+  return a.time != b.time ? a.time > b.time : a.key > b.key;
+}
+
+TimerId TimerHeap::Add(Instant at, Work work) {
+  if (free_slots_.empty()) {
+    CHECK_LT(slots_.size(), size_t{1} << kSlotBits);
+    free_slots_.push_back(static_cast<uint32_t>(slots_.size()));
+    slots_.emplace_back();
+  }
+  const uint32_t slot = free_slots_.back();
+  free_slots_.pop_back();
+  const uint64_t key = ++sequence_ << kSlotBits | slot;
+  slots_[slot] = {std::move(work), key};
+  ++live_;
+  heap_.push_back({at.ns, key});
+  std::push_heap(heap_.begin(), heap_.end(), Later);
+  return TimerId(key);
+}
+
+Work TimerHeap::Release(uint64_t key) {
+  Slot& slot = slots_[key & kSlotMask];
+  Work work = std::move(slot.work);
+  slot.work = nullptr;
+  slot.key = 0;
+  free_slots_.push_back(static_cast<uint32_t>(key & kSlotMask));
+  --live_;
+  return work;
+}
+
+void TimerHeap::Cancel(TimerId id) {
+  const uint64_t key = id.value();
+  if (key == 0 || (key & kSlotMask) >= slots_.size() || slots_[key & kSlotMask].key != key) return;
+  Work dropped = Release(key);
+  CompactIfMostlyStale();
+}
+
+void TimerHeap::CompactIfMostlyStale() {
+  if (heap_.size() < kCompactMin || heap_.size() < 2 * live_) return;
+  std::erase_if(heap_, [this](const Element& e) { return Stale(e); });
+  std::make_heap(heap_.begin(), heap_.end(), Later);
+}
+
+void TimerHeap::DropStale() {
+  while (!heap_.empty() && Stale(heap_.front())) {
+    std::pop_heap(heap_.begin(), heap_.end(), Later);
+    heap_.pop_back();
+  }
+}
+
+std::optional<Instant> TimerHeap::Earliest() {
+  DropStale();
+  if (heap_.empty()) return std::nullopt;
+  return Instant{heap_.front().time};
+}
+
+std::optional<Work> TimerHeap::TakeDue(Instant now) {
+  DropStale();
+  if (heap_.empty() || heap_.front().time > now.ns) return std::nullopt;
+  const uint64_t key = heap_.front().key;
+  std::pop_heap(heap_.begin(), heap_.end(), Later);
+  heap_.pop_back();
+  return Release(key);
+}
 
 AsioExecutor::AsioExecutor()
     : context_(1),

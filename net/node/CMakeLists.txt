@@ -3,7 +3,7 @@ add_subdirectory(settings)
 paxosstore_protobuf(net_node_config_proto config.proto)
 target_link_libraries(net_node_config_proto PUBLIC shard_proto)
 paxosstore_library(net_node_config
-  SOURCES config.cc listen_check.cc secret_file.cc user_settings.cc
+  SOURCES config.cc listen_check.cc secret_file.cc
   LINK core_base core_files core_replica core_streams net_password_hash net_transport net_node_config_proto settings absl::strings)
 paxosstore_commit(net_node_commit STATIC kCommit)
 paxosstore_library(net_node_version SOURCES version.cc LINK storage_log net_node_commit)
@@ -12,7 +12,6 @@ paxosstore_library(net_node_identity
   SOURCES data_identity.cc directory_format.cc shard_owner.cc
   LINK core_files net_node_config storage_log absl::str_format absl::strings spdlog::spdlog)
 paxosstore_library(net_node
-  SOURCES address_book.cc data_privacy.cc declaration_agreement.cc declaration_checks.cc node.cc node_shard.cc shard_log.cc
-    shard_peers.cc
+  SOURCES address_book.cc declaration_agreement.cc node.cc node_shard.cc
   LINK core_files core_forward core_replica net_server net_shard_host net_transport net_node_config net_node_identity
     net_node_version storage spdlog::spdlog)

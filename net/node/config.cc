@@ -5,22 +5,64 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "core/model/key_prefixes.h"
 #include "core/paxos/group.h"
 #include "core/runtime/files.h"
 #include "net/node/config.pb.h"
+#include "net/node/settings/fields.h"
 #include "net/node/settings/shard_settings.h"
 #include "net/node/settings/text_file.h"
-#include "net/node/user_settings.h"
+#include "net/server/options.h"
+#include "net/server/password_hash.h"
+#include "net/server/users.h"
 
 namespace paxosstore {
-
 namespace {
 
 using settings::FieldReader;
+
+void ReadUserRights(const settings::FieldReader& in, net::User* user) {
+  in.Texts("key_prefixes", &user->key_prefixes);
+  in.Check(user->key_prefixes.size() <= model::kKeyPrefixesMax, "key_prefixes",
+           "a user has at most " + std::to_string(model::kKeyPrefixesMax) + "; use shorter ones");
+  for (const std::string& prefix : user->key_prefixes) {
+    in.Check(!prefix.empty(), "key_prefixes", "is empty; omit the field to allow all keys");
+    in.Check(!prefix.ends_with('*'), "key_prefixes", "is a prefix, not a pattern; remove the *");
+  }
+  std::string role = user->key_prefixes.empty() ? "admin" : "write";
+  in.Text("role", &role);
+  in.Check(role == "admin" || role == "write" || role == "read", "role",
+           "is not one of admin, write, read");
+  in.Check(role != "admin" || user->key_prefixes.empty(), "key_prefixes",
+           "cannot limit an administrator; give this user the role write or read");
+  user->role = role == "admin"   ? net::UserRole::kAdmin
+               : role == "write" ? net::UserRole::kWrite
+                                 : net::UserRole::kRead;
+}
+
+// Reads the field `users` of the block `resp`. Errors quote no value, because a password or a hash
+// may have been put into the wrong field.
+void ReadUsers(const settings::FieldReader& resp, std::vector<net::User>* users) {
+  std::set<std::string> names;
+  resp.Each("users", users, [&names](const settings::FieldReader& in, net::User* user) {
+    user->name = "default";
+    in.Text("name", &user->name);
+    in.Check(!user->name.empty(), "name", "is empty; give the user a name");
+    in.Check(names.insert(user->name).second, "name",
+             "is also that of an earlier user; give each user its own name");
+    in.Require("hash");
+    in.Text("hash", &user->hash);
+    in.Check(net::IsPasswordHash(user->hash), "hash",
+             "is not a password hash; create one with paxosstored --hash-password");
+    ReadUserRights(in, user);
+  });
+}
 
 constexpr uint32_t kShardsMax = 64;
 

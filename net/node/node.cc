@@ -6,20 +6,56 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <string>
 #include <utility>
+#include <vector>
 
+#include "absl/status/status.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/runtime/file_system.h"
 #include "core/runtime/files.h"
 #include "net/node/data_identity.h"
-#include "net/node/data_privacy.h"
+#include "net/node/shard_owner.h"
 #include "net/tls/node_tls.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore {
-
 namespace {
+
+absl::Status MakeTreePrivate(FileSystem& files, const std::string& path) {
+  ASSIGN_OR_RETURN(const FileInfo info, files.Stat(path));
+  if (info.is_private) return absl::OkStatus();
+  absl::Status status = files.MakePrivate(path);
+  if (!info.is_directory) return status;
+  ASSIGN_OR_RETURN(const std::vector<std::string> names, files.List(path));
+  for (const std::string& name : names) status.Update(MakeTreePrivate(files, path + "/" + name));
+  return status;
+}
+
+// Closes a data directory to other users of the machine. New files are always private, but an older
+// version, or an operator who made or copied the directory, may have left it open.
+// Does nothing if `data_dir` is private. Otherwise makes the node's files in it private, and then
+// the directory itself, unless it also holds files of others, as /tmp would. Continues after an
+// error, and returns the first one.
+absl::Status MakeDataPrivate(FileSystem& files, const std::string& data_dir) {
+  ASSIGN_OR_RETURN(const FileInfo info, files.Stat(data_dir));
+  if (info.is_private) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<std::string> names, files.List(data_dir));
+  absl::Status status;
+  bool is_shared = false;
+  for (const std::string& name : names) {
+    if (name.starts_with("shard-") || name.starts_with(kIdentityFile) ||
+        name.starts_with(kStartedFile)) {
+      status.Update(MakeTreePrivate(files, data_dir + "/" + name));
+    } else if (name != "lost+found") {
+      is_shared = true;
+    }
+  }
+  if (!is_shared) status.Update(files.MakePrivate(data_dir));
+  return status;
+}
 
 constexpr Duration kJoinMax = Seconds(1);
 constexpr Duration kJoinPoll = Milliseconds(2);

@@ -1,14 +1,70 @@
 #include "net/node/node_shard.h"
 
-#include <utility>
+#include <spdlog/logger.h>
 
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/escaping.h"
 #include "core/base/status_macros.h"
-#include "net/node/shard_peers.h"
+#include "core/cluster/route.h"
+#include "net/node/config.h"
+#include "net/server/node_facts.h"
+#include "net/transport/handshake.h"
+#include "net/transport/tcp_network.h"
 #include "storage/log/file_format.h"
 #include "storage/log/slot.h"
 
 namespace paxosstore {
 namespace {
+
+// The identity that the network of one shard announces, and the nodes that it connects to: the
+// members and, as guests, the nodes that only forward requests.
+
+// Returns the identity that `shard` announces when it connects to other nodes. Shard s uses the
+// node's peer_port + s. `process` is a random number that identifies this run of the process.
+net::Identity IdentityOf(const NodeConfig& config, ShardId shard, Incarnation incarnation,
+                         uint64_t process) {
+  // The suffix is part of the protocol: all versions have to compute the same hash.
+  const std::string name = config.cluster + (config.BootstrappedInZones() ? "\n1" : "");
+  const NodeConfig::Node& self = config.Self();
+  return {net::ClusterHash(name, config.InitialMembersByZone(), config.shards),
+          config.self,
+          shard,
+          incarnation,
+          process,
+          config.reads_upto,
+          {self.host, self.peer_port + shard.value(), self.resp_port},
+          config.secret,
+          /*members_change=*/config.CountInitialMembers() > 1};
+}
+
+// Returns the peers that the shard connects to: its members, and the other `nodes` as guests (nodes
+// that only forward requests). If this node is not a member, guests are included only if
+// `may_have_moved`, to learn where the shard is now, and in shard 0, whose connections carry
+// pub/sub between all nodes.
+std::vector<net::PeerAddress> PeersOf(const Route& route,
+                                      const std::vector<net::NodeFacts::Peer>& nodes,
+                                      bool may_have_moved) {
+  std::map<NodeId, net::PeerAddress> by_node;
+  for (const Member& member : route.members.members)
+    by_node[member.id] = {member.id, member.host, member.peer_port};
+  for (const net::NodeFacts::Peer& node : nodes) {
+    const bool guest = route.members.Find(node.id) == nullptr;
+    if (!guest || may_have_moved || route.NamesSelf() || route.shard == ShardId(0))
+      by_node[node.id] = {node.id, node.host, node.peer_port, guest};
+  }
+  std::vector<net::PeerAddress> peers;
+  for (auto& [node, peer] : by_node) {
+    if (peer.port != 0) peer.port += static_cast<uint16_t>(route.shard.value());
+    if (node != route.self) peers.push_back(peer);
+  }
+  return peers;
+}
 
 // The longest wait at start-up for the other nodes' replies, after which this node may vote on
 // everything.
@@ -19,6 +75,81 @@ constexpr Duration kLookForVoters = Milliseconds(100);
 constexpr Duration kTimeToMeet = Milliseconds(500);
 
 }  // namespace
+
+void ShardLog::OnOpened(const EntryStore& store, bool is_member, Instant now) {
+  before_ = {};
+  copies_told_ = 0;
+  log_->info("shard {}: {} objects with {} keys recovered from {} in {} ms, incarnation {}", shard_,
+             store.counts().objects, store.counts().live_keys, folder_,
+             (now - opening_since_).ns / 1'000'000, store.incarnation().value());
+  const Generations& generations = store.generations();
+  if (!is_member) {
+    if (generations.blank != 0)
+      log_->info("shard {}: an empty replica is waiting to be added", shard_);
+  } else if (generations.blank != 0) {
+    log_->info(
+        "shard {}: its directory is empty; waiting for all other nodes, to learn whether this node "
+        "is new or has lost its disk",
+        shard_);
+  } else if (!generations.announced) {
+    log_->warn(
+        "shard {}: has lost data on disk; restoring it from the other nodes, and not voting on the "
+        "affected objects until all of them have answered",
+        shard_);
+  }
+}
+
+void ShardLog::Warn(const std::string& line) { log_->warn("shard {}: {}", shard_, line); }
+
+void ShardLog::OnMembers(const Configuration& now) {
+  log_->info("shard {}: the membership is now {}", shard_, ToString(now));
+}
+
+void ShardLog::OnGivenAway() {
+  log_->info(
+      "shard {}: the state transfer to the new members is complete; deleting this node's replica "
+      "in {}",
+      shard_, folder_);
+}
+
+void ShardLog::Poll(const ShardStats& now) {
+  if (now.disk_full && !before_.disk_full) {
+    log_->error(
+        "shard {}: the disk of {} is full: commands that add data are refused; reads and deletions "
+        "still work",
+        shard_, folder_);
+  } else if (before_.disk_full && !now.disk_full) {
+    log_->info("shard {}: the disk has free space again", shard_);
+  }
+  if (now.shards_stalled > before_.shards_stalled) {
+    log_->error("shard {}: the disk of {} is too slow: votes are late or missing", shard_, folder_);
+  } else if (now.shards_stalled < before_.shards_stalled) {
+    log_->info("shard {}: the disk has caught up", shard_);
+  }
+  if (now.quarantine_files > before_.quarantine_files) {
+    log_->warn(
+        "shard {}: {} damaged file(s), {} bytes, are kept as damaged-* in {} until their content "
+        "is restored from the other nodes",
+        shard_, now.quarantine_files, now.quarantine_bytes, folder_);
+  } else if (now.quarantine_files == 0 && before_.quarantine_files > 0) {
+    log_->info("shard {}: the content of the damaged files is restored; they are removed", shard_);
+  }
+  for (const ShardStats::Divergence& one : now.diverged) {
+    if (std::ranges::binary_search(before_.diverged, one)) continue;
+    log_->error(
+        "shard {}: replicas have diverged: node {} has a different value for version {} of \"{}\"; "
+        "see PaxosStoreReplicasDiverged in docs/MONITORING.md",
+        shard_, one.peer.value(), one.entry.value(), absl::CHexEscape(one.object));
+  }
+  // A node copies objects after it was down or lost files of an engine. Log once, when copying
+  // ends.
+  if (now.copies == before_.copies && now.copies > copies_told_) {
+    log_->info("shard {}: {} objects were missing or stale, and are copied from other nodes",
+               shard_, now.copies - copies_told_);
+    copies_told_ = now.copies;
+  }
+  before_ = now;
+}
 
 NodeShard::NodeShard(System* system, const NodeConfig* config, ShardId shard, EventLoop* loop,
                      std::shared_ptr<spdlog::logger> log, ObjectGate* gate,

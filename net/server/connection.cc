@@ -3,7 +3,9 @@
 #include <spdlog/logger.h>
 
 #include <algorithm>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "core/base/decision.h"
 #include "core/base/overwrite.h"
@@ -11,19 +13,19 @@
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
+#include "core/replica/requests/waiting.h"
 #include "net/server/command_guards.h"
-#include "net/server/connection_drain.h"
+#include "net/server/core.h"
 #include "net/server/fan_out.h"
 #include "net/server/keyless_scripts.h"
 #include "net/server/outcome.h"
 #include "net/server/permissions.h"
-#include "net/server/script_messages.h"
+#include "net/server/publish.h"
 #include "net/server/submit_all.h"
 #include "net/server/subscribers.h"
 #include "net/server/user_limits.h"
 
 namespace paxosstore::net {
-
 namespace {
 
 using model::Reply;
@@ -59,6 +61,30 @@ std::unique_ptr<PendingCommand> NewPending(ServerCore& core) {
   std::unique_ptr<PendingCommand> pending = std::move(core.spare_pending.back());
   core.spare_pending.pop_back();
   return pending;
+}
+
+// What a stopping node does with the further commands of its open connections.
+//
+// Client libraries reconnect when a connection ends, but pass an error reply on to the application.
+// Also, a worker that has just popped a job needs a few more commands to record that it has the
+// job. So the node serves for a short time, and then ends each connection between two replies.
+
+// An active client sends its next command within this time.
+constexpr Duration kQuietBeforeClose = Milliseconds(250);
+// After this time, the server shuts down its sending side for a client that keeps sending.
+constexpr Duration kAnswerFor = Milliseconds(500);
+// After this time, the rest of a long pipeline is refused, so that it cannot delay the shutdown.
+constexpr Duration kStartCommandsFor = Milliseconds(750);
+
+// Returns whether bytes that arrive now are discarded. REQUIRES: core.draining_since is set.
+bool DrainDiscardsInput(const ServerCore& core) {
+  return core.serves_while_draining && core.clock->Now() - *core.draining_since >= kAnswerFor;
+}
+
+// Returns whether a command that was received is refused. REQUIRES: core.draining_since is set.
+bool DrainRefusesCommands(const ServerCore& core) {
+  return !core.serves_while_draining ||
+         core.clock->Now() - *core.draining_since >= kStartCommandsFor;
 }
 
 }  // namespace
@@ -463,6 +489,218 @@ void Connection::Close() {
   stream_.reset();
   // Release the reference from Start later, because the callers still use this object.
   core_->executor->Post([since_start = Ptr(this, /*add_ref=*/false)] {});
+}
+
+// The part of a Connection that writes replies to the socket.
+
+Work Connection::HoldOutput() {
+  Work release = Hold();
+  replies_.HoldPushes();
+  return release;
+}
+
+// All replies from one iteration of the event loop are sent in one write.
+void Connection::ScheduleFlush() {
+  if (waiting_writable_) return CloseIfSlow();
+  if (flush_scheduled_) return;
+  flush_scheduled_ = true;
+  core_->executor->Post([self = Ptr(this)] {
+    self->flush_scheduled_ = false;
+    if (!self->closed_) self->Flush();
+  });
+}
+
+void Connection::Flush() {
+  bool wrote = false;
+  while (!waiting_writable_) {
+    if (written_ == writing_.size()) {
+      if (writing_.capacity() > core_->options.output_pause_bytes) std::string().swap(writing_);
+      writing_.clear();
+      written_ = 0;
+      replies_.Write(out_);
+      if (out_.empty()) break;
+      if (std::exchange(wrote, true)) return ScheduleFlush();  // yield to other connections
+      writing_.swap(out_);
+    }
+    const absl::StatusOr<size_t> n = stream_->TryWrite(std::string_view(writing_).substr(written_));
+    if (!n.ok()) return Close();
+    if (*n == 0) return WaitWritable();
+    core_->counters.bytes_out += *n;
+    written_ = MUTATE(kPartialWriteLosesRest, written_ + *n, writing_.size());
+    DECISION_IF(*n < writing_.size(), kWholeNode,
+                "writes only {} bytes to connection {}, and continues at {} of {}", *n, session_.id,
+                written_, writing_.size());
+  }
+  const bool barrier_is_due = barrier_ != nullptr && replies_.size() == 0;
+  if (barrier_is_due || ((held_back_ || !reading_) && !MustWait())) SchedulePump();
+  CloseIfDone();
+}
+
+void Connection::WaitWritable() {
+  CloseIfSlow();
+  if (closed_) return;
+  DECISION(kWholeNode, "waits for connection {} to read {} bytes (limit: {})", session_.id,
+           output_bytes(), core_->options.output_bytes_max);
+  waiting_writable_ = true;
+  stream_->WaitWritable([self = Ptr(this)](absl::Status status) {
+    self->waiting_writable_ = false;
+    if (!status.ok()) return self->Close();
+    self->Flush();
+  });
+  ReadAhead();
+}
+
+void Connection::CloseIfSlow() {
+  if (closed_ || PLANTED_BUG(kOutputUnbounded) || output_bytes() <= core_->options.output_bytes_max)
+    return;
+  ++core_->counters.connections_closed_slow;
+  core_->log->warn("client {}: closed, it does not read its replies ({} bytes are pending)",
+                   session_.address, output_bytes());
+  Close();
+}
+
+// The part of a Connection that keeps a client within the LoginBudget until it has logged in.
+
+void Connection::ChargeUnauthenticated(size_t bytes) {
+  if (closed_ || !session_.user.empty()) return;
+  // Free the arguments, because an inline command can have thousands of words.
+  std::vector<std::string>().swap(argv_);
+  const Instant now = core_->clock->Now();
+  Duration pause = core_->shared->login_budget.Lock()->Charge(bytes, now);
+  // A client that sends other commands before AUTH must be able to reach AUTH within the grace
+  // period, so its pauses are short.
+  if (now - session_.since < LoginBudget::kGrace) pause = std::min(pause, LoginBudget::kGrace / 5);
+  if (pause == Duration()) return;
+  DECISION(kWholeNode, "pauses connection {}, which has not logged in, for {}", session_.id, pause);
+  ++pauses_;
+  core_->executor->After(pause, [self = Ptr(this)] {
+    if (--self->pauses_ == 0 && !self->closed_) self->Pump();
+  });
+}
+
+bool Connection::IsOverBudget() const {
+  return session_.user.empty() && (pauses_ > 0 || output_bytes() >= LoginBudget::kBufferBytes);
+}
+
+// Reads once more during a login, to detect a client that has left without waiting for the reply.
+void Connection::WatchLogin() {
+  if (!session_.logging_in) return;
+  if (input_ended_) return core_->shared->users->Demote(session_.id);
+  if (in_.bytes().empty()) Read();
+}
+
+void Connection::AbandonLogin() {
+  if (session_.logging_in) core_->shared->users->Cancel(session_.id);
+  if (session_.user.empty()) core_->shared->login_budget.Lock()->OnClosed(session_.id);
+}
+
+// An unauthenticated client must not be able to flood the log.
+bool Connection::MayLogFault() {
+  return !session_.user.empty() ||
+         core_->shared->unauthenticated_log.Count(core_->clock->Now()) > 0;
+}
+
+// How a connection starts and cancels a blocking command, such as BLPOP.
+
+// Submits a blocking command. Later commands of the connection start after its reply.
+void Connection::SubmitWaiting(Request request) {
+  request.waiter = core_->shared->next_waiter++;
+  session_.waits = {request.object, request.waiter,
+                    request.id.IsNamedByClient() && MayWrite(request)};
+  core_->backend->Submit(
+      std::move(request), [self = Ptr(this), ticket = Reserve(), counts = counts_](Result result) {
+        if (self->session_.waits->is_named_write && result.outcome == Outcome::kOk &&
+            result.replies == Waiting::Stopped(EntryId(), /*with_error=*/true).replies) {
+          result.replies[0] = Reply::Error("UNBLOCKED not done: this attempt was cancelled");
+        }
+        self->session_.waits.reset();
+        // The command may have been cancelled before its first read, so a null reply might be
+        // wrong.
+        if (self->input_ended_ && result.outcome == Outcome::kOk &&
+            result.replies.at(0).kind == Reply::Kind::kNullArray) {
+          result.replies[0] = Reply::Error("UNBLOCKED not done: the client has closed its side");
+        }
+        if (IsFailure(result)) ++counts->failed;
+        self->Finish(ticket, std::move(result));
+        if (!self->closed_) self->SchedulePump();
+      });
+}
+
+void Connection::StopWaiting() {
+  if (!session_.waits.has_value()) return;
+  core_->backend->StopWaiting(session_.waits->object, session_.waits->number, /*with_error=*/false);
+}
+
+// How a connection ends when its node stops.
+//
+// A reply may carry the only copy of an element. If a socket is closed and the client then sends
+// anything, the kernel resets the connection and drops the replies that it has not delivered. So
+// the socket stays open until the client has acknowledged all bytes and has stopped sending.
+
+void Connection::CheckDrained() {
+  if (PLANTED_BUG(kDrainCutsCommands)) return CloseFlushed();
+  const Instant now = core_->clock->Now();
+  // An unauthenticated client has no reply to lose, and must not be able to delay the shutdown.
+  if (session_.user.empty() && now - *core_->draining_since >= kAnswerFor) return Close();
+  if (replies_.size() > 0 || output_bytes() > 0 || in_line_ || barrier_ != nullptr) {
+    busy_at_ = now;
+    return;
+  }
+  if (pump_scheduled_) return;
+  // An idle connection is not closed at once. A worker may need it to record a job that it has just
+  // popped on another connection, or may drop that job when any of its connections ends.
+  busy_at_ = std::max(busy_at_, *core_->draining_since);
+  const bool is_quiet = now - std::max(busy_at_, session_.last_command) >= kQuietBeforeClose &&
+                        stream_->unread_bytes() == 0;
+  if (is_quiet && stream_->unacknowledged_bytes() <= (output_ended_ ? 1u : 0u)) return Close();
+  if (is_quiet || output_ended_ || now - *core_->draining_since < kAnswerFor) return;
+  DECISION(kWholeNode, "ends its output to connection {}, which keeps sending during the drain",
+           session_.id);
+  output_ended_ = true;
+  stream_->ShutdownWrite();
+}
+
+void Connection::CloseFlushed() {
+  DECISION(kWholeNode, "cuts connection {} off, with {} replies open", session_.id,
+           replies_.size());
+  if (!waiting_writable_) Flush();
+  Close();
+}
+
+// How a connection records its commands in the command statistics and in the slow log.
+
+void Connection::Reject(std::string_view name, model::Reply&& error) {
+  core_->command_stats.CountRejected(name);
+  Fill(Reserve(), std::move(error));
+}
+
+void Connection::AnswerNow(model::Reply&& reply) {
+  counts_->latency.Record(core_->clock->Now() - session_.last_command);
+  if (reply.kind == model::Reply::Kind::kError) ++counts_->failed;
+  Fill(Reserve(), std::move(reply));
+}
+
+void Connection::OnAnswered(const PendingCommand& pending, bool failed) {
+  if (held_back_ && !closed_) SchedulePump();
+  const Duration took = core_->clock->Now() - pending.arrived;
+  pending.counts->latency.Record(took);
+  if (failed) ++pending.counts->failed;
+  NoteIfSlow(pending, took);
+}
+
+void Connection::NoteIfSlow(const PendingCommand& pending, Duration took) {
+  const Duration threshold = core_->shared->slow_above;
+  if (threshold < Duration() || took <= threshold) return;
+  const auto slow_log = core_->shared->slow_log.Lock();
+  SlowCommand* const command = slow_log->Add();
+  if (command == nullptr) return;
+  command->unix_s = core_->clock->WallNow().ms / 1000;
+  command->took = took;
+  command->words.resize(pending.key.empty() ? 1 : 2);
+  command->words[0] = pending.name;
+  if (!pending.key.empty()) command->words[1] = pending.key;
+  command->client = session_.address;
+  command->client_name = session_.name;
 }
 
 }  // namespace paxosstore::net

@@ -101,7 +101,7 @@ class Connection final
   void Close();
 
   // Charges a command or a read of `bytes` bytes to the budget that clients share until they log in
-  // (LoginBudget). This method and the next four are in connection_login.cc.
+  // (LoginBudget).
   void ChargeUnauthenticated(size_t bytes);
   bool IsOverBudget() const;
   void WatchLogin();

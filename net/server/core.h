@@ -127,7 +127,7 @@ struct alignas(kCacheLine) ServerCore {
   // When the server began its clean shutdown (Server::Drain); nullopt until then.
   std::optional<Instant> draining_since;
   // Whether a stopping node still serves its open connections for a short time
-  // (connection_drain.h).
+  // (DrainRefusesCommands in connection.cc).
   bool serves_while_draining = false;
   ServerCounters counters;
   CommandStats command_stats;

@@ -9,7 +9,7 @@
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
 #include "net/server/core.h"
-#include "net/server/script_messages.h"
+#include "net/server/publish.h"
 
 namespace paxosstore::net {
 namespace {

@@ -21,7 +21,7 @@ void BindScriptToDatabase(const ServerCore& core, uint32_t database,
 // Parses `argv` into `command` as model::ParseCommandInto does, or returns an error reply. A script
 // without keys is run at once, and its reply is returned instead. Such a script gets a fresh random
 // seed, and a wall-clock time later than that of all earlier ones at this node. `core` is that of
-// the calling loop. The caller must publish the messages in a script's reply (script_messages.h).
+// the calling loop. The caller must publish the messages in a script's reply (publish.h).
 std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std::string>& argv,
                                                model::Command& command);
 

@@ -9,7 +9,7 @@
 #include "core/model/reply_budget.h"
 #include "net/server/command_guards.h"
 #include "net/server/outcome.h"
-#include "net/server/script_messages.h"
+#include "net/server/publish.h"
 #include "net/server/server_command.h"
 #include "net/server/submit_all.h"
 

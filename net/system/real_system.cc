@@ -8,21 +8,72 @@
 #include <boost/asio/signal_set.hpp>
 #include <chrono>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <fstream>
+#include <iostream>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <thread>
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/runtime/system.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/asio_tls.h"
 #include "net/asio/system_clock.h"
 #include "net/asio/system_random.h"
-#include "net/system/posix_console.h"
 #include "net/system/posix_file_system.h"
 
 namespace paxosstore::net {
 namespace {
+
+// The Console of a production process: the file descriptors 0, 1 and 2.
+//
+// The texts that several threads print at the same time are not mixed.
+class PosixConsole : public Console {
+ public:
+  bool Print(std::string_view text) override;
+  bool PrintError(std::string_view text) override;
+  std::optional<std::string> ReadLine(bool secret) override;
+  bool IsTerminal(Channel channel) const override;
+  Duration UtcOffsetAt(WallTime time) const override;
+};
+
+// The C library locks the stream during fwrite.
+bool WriteAndFlush(std::FILE* stream, std::string_view text) {
+  if (text.empty()) return true;
+  return std::fwrite(text.data(), 1, text.size(), stream) == text.size() &&
+         std::fflush(stream) == 0;
+}
+
+bool PosixConsole::Print(std::string_view text) { return WriteAndFlush(stdout, text); }
+
+bool PosixConsole::PrintError(std::string_view text) { return WriteAndFlush(stderr, text); }
+
+std::optional<std::string> PosixConsole::ReadLine(bool secret) {
+  if (secret && IsTerminal(Channel::kInput)) {
+    const char* const typed = getpass("");
+    if (typed == nullptr) return std::nullopt;
+    return typed;
+  }
+  std::string line;
+  if (!std::getline(std::cin, line)) return std::nullopt;
+  return line;
+}
+
+bool PosixConsole::IsTerminal(Channel channel) const {
+  if (channel == Channel::kInput) return isatty(STDIN_FILENO) != 0;
+  return isatty(channel == Channel::kOutput ? STDOUT_FILENO : STDERR_FILENO) != 0;
+}
+
+Duration PosixConsole::UtcOffsetAt(WallTime time) const {
+  const std::time_t seconds = time.ms / 1000;
+  std::tm local{};
+  return localtime_r(&seconds, &local) == nullptr ? Duration() : Seconds(local.tm_gmtoff);
+}
 
 class JoinedThread final : public Thread {
  public:

@@ -3,6 +3,10 @@
 #ifndef PAXOSSTORE_NET_TRANSPORT_INCOMING_H_
 #define PAXOSSTORE_NET_TRANSPORT_INCOMING_H_
 
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -13,16 +17,89 @@
 #include "absl/status/status.h"
 #include "core/base/ids.h"
 #include "core/runtime/system.h"
-#include "net/transport/fault_log.h"
+#include "core/wire/codec.h"
 #include "net/transport/handshake.h"
 #include "net/transport/link.h"
-#include "net/transport/twins.h"
 
 namespace spdlog {
 class logger;
 }
 
 namespace paxosstore::net {
+
+// Decides which refused connections are worth a warning. Neither a node that retries every second
+// nor an unknown client that sends varying garbage may flood the log.
+class FaultLog {
+ public:
+  // This many warnings may be logged in a burst. After that, one is allowed per heartbeat interval.
+  static constexpr int kBurst = 16;
+
+  // Returns whether a warning about `fault` may be logged now, and if so counts it. Returns false
+  // if `fault` repeats the last warning, or if the rate limit is reached.
+  bool MayWarn(std::string_view fault) {
+    if (fault == last_ || warnings_left_ == 0) return false;
+    last_ = fault;
+    --warnings_left_;
+    return true;
+  }
+  // Allows one more warning, up to kBurst. Call this at every heartbeat interval.
+  void Tick() { warnings_left_ = std::min(warnings_left_ + 1, kBurst); }
+
+ private:
+  std::string last_;
+  int warnings_left_ = kBurst;
+};
+
+// Tracks which processes have claimed the id of each other node. Two processes that claim one id at
+// the same time are twins, for example a replaced machine that has booted again and its
+// replacement.
+class Twins {
+ public:
+  struct Pair {
+    Place connected, other;
+    int age_ticks = 0;
+  };
+
+  // Returns whether `process` is the most recently admitted process of `node`. A process is
+  // identified by the random number in its handshake (Hello::process).
+  bool IsNewest(NodeId node, uint64_t process) const {
+    const auto known = processes_.find(node);
+    return known != processes_.end() && known->second.back() == process;
+  }
+  bool WasAdmitted(NodeId node, uint64_t process) const {
+    const auto known = processes_.find(node);
+    return known != processes_.end() && std::ranges::count(known->second, process) > 0;
+  }
+  // Makes `process` the current process of `node`, superseding the earlier ones.
+  void Admit(NodeId node, uint64_t process) {
+    std::vector<uint64_t>& known = processes_[node];
+    std::erase(known, process);
+    if (known.size() >= kProcessesKept) known.erase(known.begin());
+    known.push_back(process);
+    seen_.erase(node);
+  }
+
+  // Records that a process at `other` has claimed the id of `node`, which is connected from
+  // `connected`.
+  void Note(NodeId node, const Place& connected, const Place& other) {
+    seen_[node] = {connected, other};
+  }
+  // Ages the recorded conflicts (two processes with one node id), and forgets those that Note has
+  // not renewed during `ticks_max` calls.
+  void Tick(int ticks_max) {
+    for (auto& [node, pair] : seen_) ++pair.age_ticks;
+    std::erase_if(seen_, [=](const auto& one) { return one.second.age_ticks > ticks_max; });
+  }
+  const std::map<NodeId, Pair>& seen() const { return seen_; }
+
+ private:
+  static constexpr size_t kProcessesKept = 8;
+
+  // The ids of the processes that were accepted as each node, with the current one last. No vector
+  // is empty.
+  std::map<NodeId, std::vector<uint64_t>> processes_;
+  std::map<NodeId, Pair> seen_;
+};
 
 class Incoming : public Link::Owner {
  public:

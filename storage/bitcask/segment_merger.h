@@ -9,16 +9,92 @@
 #define PAXOSSTORE_STORAGE_BITCASK_SEGMENT_MERGER_H_
 
 #include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
+#include "absl/container/btree_map.h"
 #include "absl/functional/any_invocable.h"
 #include "core/runtime/executor.h"
-#include "storage/bitcask/copier.h"
 #include "storage/bitcask/directory.h"
 #include "storage/bitcask/hint_writer.h"
 #include "storage/bitcask/log.h"
-#include "storage/bitcask/salvager.h"
+#include "storage/bitcask/record_writer.h"
+#include "storage/bitcask/value_reader.h"
 
 namespace paxosstore::storage::bitcask {
+
+// Copies the live records of a closed segment to the end of the log, one group at a time.
+class Copier {
+ public:
+  Copier(Directory* directory, Segments* segments, GroupWriter* writer)
+      : directory_(directory), segments_(segments), recorder_(directory, writer) {}
+
+  void Begin(SegmentNumber segment);
+  // Returns how many bytes it has read.
+  uint64_t CopyGroup();
+  bool done() const { return at_ >= end_; }
+  // Something could not be read. The directory still points into the segment for what was needed of
+  // it.
+  bool met_damage() const { return met_damage_; }
+
+ private:
+  // What to copy of one object from one group, as one record.
+  struct Needed {
+    bool foot = false;
+    std::vector<std::pair<Element*, std::string_view>> elements;  // and their values
+    std::vector<Element*> forgotten;                              // deletions that hide nothing
+    uint64_t bytes = 0;
+  };
+  void Gather(const Record& record);
+  void GatherOps(const Object& object, const Record& record, Needed& needed);
+  void Copy(Object& object, const Needed& needed);
+  void CopyDrop(Object& object);
+  // Whether another segment may contain data that is hidden by a deletion or drop from `origin`.
+  bool MayHide(SegmentNumber origin) const;
+
+  Directory* const directory_;
+  Segments* const segments_;
+  RecordWriter recorder_;
+  SegmentNumber segment_;
+  uint64_t at_ = 0;
+  uint64_t end_ = 0;
+  bool met_damage_ = false;
+  std::string payload_;                               // payload of the group
+  absl::btree_map<std::string_view, Needed> needed_;  // from this group, by object
+};
+
+// Empties a closed segment in which damage was found. It uses the directory to find what is still
+// needed there, and moves each element separately. It gives up each object that has an unreadable
+// element.
+class Salvager {
+ public:
+  // `give_up` drops the object.
+  Salvager(Directory* directory, GroupWriter* writer, const ValueReader* reader,
+           absl::AnyInvocable<void(Object&)> give_up)
+      : directory_(directory),
+        recorder_(directory, writer),
+        reader_(reader),
+        give_up_(std::move(give_up)) {}
+
+  void Begin(SegmentNumber segment);
+  // Does a step of limited size. False when nothing in the segment is needed any more.
+  bool Step();
+
+ private:
+  bool MoveElements(Object& object, int64_t* budget);
+  bool MoveElement(Object& object, Element* element);
+
+  Directory* const directory_;
+  RecordWriter recorder_;
+  const ValueReader* const reader_;
+  absl::AnyInvocable<void(Object&)> give_up_;
+  SegmentNumber segment_;
+  // Where the next step continues.
+  std::string object_;
+  std::string element_;
+};
 
 class SegmentMerger {
  public:

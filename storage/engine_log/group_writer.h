@@ -14,15 +14,44 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <utility>
 
 #include "absl/functional/any_invocable.h"
 #include "core/runtime/executor.h"
-#include "storage/engine_log/group_queue.h"
+#include "storage/engine_log/group.h"
 #include "storage/engine_log/segments.h"
 
 namespace paxosstore::storage::engine_log {
+
+// The groups that are not written yet: one that is being filled, and the full ones before it. Gives
+// each record its place in the log at once.
+class GroupQueue {
+ public:
+  // The first group is the first one in segment `next`.
+  GroupQueue(uint64_t segment_bytes, SegmentNumber next);
+
+  // The group for a record of about this size.
+  Group& Room(uint64_t bytes);
+  // Closes the group that is being filled, and returns its number.
+  GroupNumber Close();
+  // The next group to write, if it is full or its number is at most `wanted`.
+  std::optional<Group> Take(GroupNumber wanted);
+
+  const Group& open() const { return open_; }
+  // The oldest group in the queue.
+  const Group& front() const { return closed_.empty() ? open_ : closed_.front(); }
+  // The last group that contains a record.
+  GroupNumber last_added() const { return open_.empty() ? open_.number - 1 : open_.number; }
+  bool Read(Place place, uint64_t length, std::string* out) const;
+  uint64_t payload_bytes() const;
+
+ private:
+  const uint64_t segment_bytes_;
+  Group open_;
+  std::deque<Group> closed_;
+};
 
 class GroupWriter {
  public:

@@ -10,7 +10,7 @@
 #include "core/base/status_macros.h"
 #include "storage/entries/state_record.h"
 #include "storage/entries/value_record.h"
-#include "storage/log/kept_codec.h"
+#include "storage/log/entry_codec.h"
 
 namespace paxosstore::storage {
 namespace {

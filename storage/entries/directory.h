@@ -61,7 +61,7 @@ class Directory {
     bool IsTombstone() const { return tombstone_; }
     // Since this directory was made, some state of the object has dropped its earlier entries.
     bool dropped_earlier() const { return dropped_earlier_; }
-    // The hint for the segment of the newest record has yet to copy this state (hint_draft.h).
+    // The hint for the segment of the newest record has yet to copy this state (hint_writer.h).
     bool hint_deferred() const { return hint_deferred_; }
     void set_hint_deferred(bool deferred) { hint_deferred_ = deferred; }
 

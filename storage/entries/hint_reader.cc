@@ -8,7 +8,6 @@
 #include "absl/functional/function_ref.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
-#include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
 #include "storage/log/segment_reader.h"
 

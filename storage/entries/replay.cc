@@ -7,7 +7,6 @@
 #include "core/paxoslog/default_object.h"
 #include "storage/entries/state_record.h"
 #include "storage/log/entry_codec.h"
-#include "storage/log/kept_codec.h"
 
 namespace paxosstore::storage {
 namespace {

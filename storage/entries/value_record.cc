@@ -4,7 +4,6 @@
 #include <string>
 
 #include "storage/log/entry_codec.h"
-#include "storage/log/kept_codec.h"
 
 namespace paxosstore::storage {
 namespace {

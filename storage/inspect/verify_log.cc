@@ -9,6 +9,7 @@
 #include "storage/entries/memory_file.h"
 #include "storage/inspect/log_files.h"
 #include "storage/inspect/segment_walk.h"
+#include "storage/log/entry_codec.h"
 #include "storage/log/log_recovery.h"
 
 namespace paxosstore::admin {
@@ -119,6 +120,34 @@ absl::StatusOr<LogReport> ReadTwiceIfDamaged(ReadFn read) {
 }
 
 }  // namespace
+
+std::optional<std::string_view> ObjectOf(const RecordView& record) {
+  if (record.type == storage::RecordType::kIncarnation) return std::nullopt;
+  if (record.type == storage::RecordType::kKept) {
+    const std::optional<storage::KeptRecord> kept = storage::DecodeKept(record.payload);
+    return kept.has_value() ? std::optional(kept->object) : std::nullopt;
+  }
+  const std::optional<storage::StateRecord> state = storage::DecodeState(record.payload);
+  return state.has_value() ? std::optional(state->object) : std::nullopt;
+}
+
+Objects ObjectsIn(std::string_view bytes, storage::SegmentNumber segment, uint64_t offset) {
+  Objects objects;
+  while (!bytes.empty()) {
+    size_t step = 1;  // after damage, a record may begin at any byte
+    const std::optional<RecordView> record = storage::RecordCursor(bytes, segment, offset).Next();
+    const std::optional<std::string_view> object =
+        record.has_value() ? ObjectOf(*record) : std::nullopt;
+    if (object.has_value()) {
+      step = record->location.length;
+      const bool sound = storage::DecodeRecord(bytes.substr(0, step), record->location).has_value();
+      objects[std::string(*object)] |= !sound;
+    }
+    bytes.remove_prefix(step);
+    offset += step;
+  }
+  return objects;
+}
 
 absl::StatusOr<LogReport> VerifyLog(Disk* disk) {
   return ReadTwiceIfDamaged([&] { return ReadLog(disk); });

@@ -6,15 +6,29 @@
 #define PAXOSSTORE_STORAGE_INSPECT_VERIFY_LOG_H_
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "absl/status/statusor.h"
 #include "core/runtime/disk.h"
-#include "storage/inspect/gap_objects.h"
 #include "storage/log/format.h"
+#include "storage/log/record.h"
 
 namespace paxosstore::admin {
+
+// Finds the objects with records in damaged bytes. Each record has its own checksum, so most of the
+// objects can be named.
+
+// Returns the name of the record's object, or nullopt if the record has none or is malformed.
+std::optional<std::string_view> ObjectOf(const storage::RecordView& record);
+
+// Maps an object's name to whether one of its records is damaged. If so, the name may be wrong too.
+using Objects = std::map<std::string, bool>;
+// Returns the objects with records in `bytes`, which begin at `offset` in the segment.
+Objects ObjectsIn(std::string_view bytes, storage::SegmentNumber segment, uint64_t offset);
 
 struct Damage {
   std::string file;  // empty if only recovery reports the damage; `what` then has all details

@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "absl/functional/function_ref.h"
+#include "core/base/ids.h"
 #include "core/paxoslog/entry_store.h"
 #include "storage/log/format.h"
 
@@ -64,6 +65,18 @@ std::optional<std::string_view> InsideValue(const StateRecord& state, EntryId en
 // pending, or a kRemoved if it is empty. False if `payload` is malformed.
 bool ForEachEntryRecord(RecordType type, std::string_view payload,
                         absl::FunctionRef<void(const EntryRecord&)> visit);
+
+// The content of a record of kind kKept: one earlier chosen entry of one object. Other records hold
+// the object's state.
+struct KeptRecord {
+  std::string_view object;
+  EntryId entry;           // not 0
+  std::string_view value;  // as core/paxos/value.h encodes it
+};
+
+void EncodeKept(const KeptRecord& record, std::string& out);
+// Returns views into `payload`; nullopt if it is malformed.
+std::optional<KeptRecord> DecodeKept(std::string_view payload);
 
 }  // namespace paxosstore::storage
 

@@ -48,7 +48,7 @@ enum class RecordType : uint8_t {
   kAccept = 3,
   kChosen = 4,
   kSnapshot = 5,
-  // The cleaner's copy of an earlier chosen entry of an object: storage/log/kept_codec.h.
+  // The cleaner's copy of an earlier chosen entry of an object: storage/log/entry_codec.h.
   kKept = 6,
 };
 

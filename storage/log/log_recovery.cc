@@ -1,20 +1,179 @@
 #include "storage/log/log_recovery.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <deque>
 #include <iterator>
 #include <map>
+#include <optional>
+#include <string>
 #include <utility>
 
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "core/base/check.h"
+#include "core/base/codec.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
-#include "storage/log/chain_reader.h"
 #include "storage/log/salvage.h"
+#include "storage/log/segment_reader.h"
 #include "storage/log/slot_inventory.h"
 
 namespace paxosstore::storage {
 namespace {
+
+// Follows the chain of commit groups through the segments, in order, and replays their records.
+//
+// A group continues the chain if and only if it
+//  - stands where the previous group ended, and names this place,
+//  - begins with the next sequence number,
+//  - has no lower incarnation than the previous group.
+//
+// The last condition rejects old groups that an earlier recovery cut off (storage/FORMAT.md).
+class ChainReader {
+ public:
+  ChainReader(LogMark mark, ReplayFn replay) : mark_(mark), replay_(replay) {}
+
+  struct Stop {
+    uint64_t offset = kFirstGroupAt;  // where the next group would be
+    bool complete = false;            // reached the first sequence number of the next segment
+    std::string why;                  // otherwise: what is wrong at `offset`
+  };
+  // Reads one segment. Call it for the segments in order; some may be missing. `limit` is the first
+  // sequence number of the next segment, nullopt for the last segment.
+  absl::StatusOr<Stop> ReadSegment(const Slot& slot, const SegmentHeader& header,
+                                   std::optional<Sequence> limit);
+
+  // Skips a segment whose records need not be read. The chain continues at `limit`.
+  void SkipSegment(const SegmentHeader& header, const SegmentSummary& summary, Sequence limit);
+
+  // Whether a sound group with this header would continue the chain at its end, in the segment read
+  // last.
+  bool Follows(const GroupHeader& header, SegmentNumber segment,
+               std::optional<Sequence> limit) const;
+
+  Sequence last() const { return next_.Previous(); }
+  Incarnation incarnation() const { return incarnation_; }
+  SegmentNumber oldest() const { return oldest_; }
+  MemoryNumber memory() const { return memory_; }
+  // No later group attests the last read segment from this offset on. Always above 0.
+  uint64_t unattested_from() const;
+
+ private:
+  struct Unattested {
+    uint64_t offset;
+    Sequence last;
+  };
+
+  absl::Status Accept(const Slot& slot, const SegmentReader::Group& group);
+  absl::Status Replay(const Slot& slot, const SegmentReader::Group& group);
+
+  const LogMark mark_;
+  ReplayFn replay_;
+  Sequence next_{1};
+  Incarnation incarnation_;
+  SegmentNumber oldest_;
+  MemoryNumber memory_;
+  // About the segment read last.
+  Sequence segment_first_;
+  uint64_t stop_ = kFirstGroupAt;
+  bool header_attested_ = false;
+  std::deque<Unattested> unattested_;
+};
+
+absl::StatusOr<ChainReader::Stop> ChainReader::ReadSegment(const Slot& slot,
+                                                           const SegmentHeader& header,
+                                                           std::optional<Sequence> limit) {
+  segment_first_ = header.first;
+  next_ = header.first;
+  oldest_ = std::max(oldest_, header.oldest);
+  incarnation_ = std::max(incarnation_, header.incarnation);
+  memory_ = std::max(memory_, header.memory);
+  header_attested_ = false;
+  unattested_.clear();  // the segment header itself attests everything before it
+
+  SegmentReader reader(&slot, mark_);
+  Stop stop;
+  while (!limit.has_value() || next_ < *limit) {
+    ASSIGN_OR_RETURN(const std::optional<SegmentReader::Group> group,
+                     reader.ReadGroup(stop.offset));
+    if (!group.has_value()) {
+      stop.why = reader.why();
+    } else if (!Follows(group->header, header.segment, limit)) {
+      SOMETIMES(kStaleGroupCut);
+      stop.why = "commit group does not follow the previous one";
+    } else {
+      RETURN_IF_ERROR(Accept(slot, *group));
+      stop.offset = AlignGroup(group->header.end());
+      continue;
+    }
+    DECISION(kWholeNode, "stops reading log segment {} at offset {}, before record {}: {}",
+             header.segment, stop.offset, next_, stop.why);
+    stop_ = stop.offset;
+    return stop;
+  }
+  stop.complete = true;
+  stop_ = stop.offset;
+  return stop;
+}
+
+void ChainReader::SkipSegment(const SegmentHeader& header, const SegmentSummary& summary,
+                              Sequence limit) {
+  next_ = limit;
+  oldest_ = std::max({oldest_, header.oldest, summary.oldest});
+  incarnation_ = std::max({incarnation_, header.incarnation, summary.incarnation});
+  memory_ = std::max(memory_, header.memory);
+}
+
+bool ChainReader::Follows(const GroupHeader& header, SegmentNumber segment,
+                          std::optional<Sequence> limit) const {
+  if (header.records == 0 || (limit.has_value() && header.last() >= *limit)) return false;
+  if (PLANTED_BUG(kStaleGroupAccepted)) return true;
+  return header.first == next_ && header.segment == segment && header.incarnation >= incarnation_;
+}
+
+absl::Status ChainReader::Accept(const Slot& slot, const SegmentReader::Group& group) {
+  const GroupHeader& header = group.header;
+  CHECK_EQ(header.first, next_);
+  while (!unattested_.empty() && unattested_.front().last <= header.durable_upto) {
+    unattested_.pop_front();
+  }
+  header_attested_ = header_attested_ || header.durable_upto >= segment_first_;
+  unattested_.push_back({header.offset, header.last()});
+  next_ = header.last().Next();
+  incarnation_ = std::max(incarnation_, header.incarnation);
+  oldest_ = std::max(oldest_, header.oldest);
+  return Replay(slot, group);
+}
+
+absl::Status ChainReader::Replay(const Slot& slot, const SegmentReader::Group& group) {
+  const GroupHeader& header = group.header;
+  RecordCursor cursor(group.payload, header.segment, uint64_t{header.offset} + kHeaderBytes);
+  uint32_t records = 0;
+  while (std::optional<RecordView> record = cursor.Next()) {
+    ++records;
+    if (record->type == RecordType::kIncarnation) {
+      Decoder payload(record->payload);
+      payload.Varint();  // the incarnation
+      if (!payload.rest().empty()) memory_ = std::max(memory_, MemoryNumber(payload.Varint()));
+      continue;
+    }
+    const absl::Status replayed = replay_(*record);
+    if (replayed.ok() || PLANTED_BUG(kTornTailAccepted)) continue;
+    return DamageError(slot.name, record->location.offset, std::string(replayed.message()));
+  }
+  if ((records != header.records || !cursor.AtEnd()) && !PLANTED_BUG(kTornTailAccepted)) {
+    return DamageError(slot.name, header.offset, "commit group has the wrong number of records");
+  }
+  return absl::OkStatus();
+}
+
+uint64_t ChainReader::unattested_from() const {
+  if (!header_attested_) return kSegmentHeaderAt;
+  return unattested_.empty() ? stop_ : unattested_.front().offset;
+}
 
 // Of a slot that seems to be free: more than the first group of a segment ever takes, unless its
 // one record is larger than this.

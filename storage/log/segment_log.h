@@ -30,7 +30,6 @@
 #include "core/runtime/disk.h"
 #include "core/runtime/executor.h"
 #include "storage/log/alive.h"
-#include "storage/log/commit_group.h"
 #include "storage/log/group_builder.h"
 #include "storage/log/log_recovery.h"
 #include "storage/log/record.h"
@@ -132,7 +131,7 @@ class SegmentLog {
   absl::Status WriteGroup(CommitGroup& group);
   void OnSynced(const absl::Status& synced);
   void RunWaiters(CommitGroup group);
-  // Planted bugs, in segment_log_planted_bugs.cc.
+  // These functions are planted bugs.
   void RunEarly(Done opened);
   void RunWaitersEarly(CommitGroup& group);
   void ReleaseRetired(SegmentNumber oldest);

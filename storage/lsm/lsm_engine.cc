@@ -10,7 +10,6 @@
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 #include "storage/lsm/batch_writer.h"
-#include "storage/lsm/change_reader.h"
 #include "storage/lsm/compactor.h"
 #include "storage/lsm/core.h"
 #include "storage/lsm/flusher.h"

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/codec.h"
+
 namespace paxosstore::storage::lsm {
 namespace {
 
@@ -12,6 +14,38 @@ void SetMember(ObjectDirectory::Names& names, std::string_view object, bool memb
 }
 
 }  // namespace
+
+std::string Encode(const ObjectMeta& meta) {
+  std::string out;
+  PutVarint(out, meta.cleared.value());
+  PutVarint(out, meta.applied.value());
+  PutVarint(out, meta.known_since.value());
+  PutBytes(out, meta.progress);
+  return out;
+}
+
+bool DecodeObjectMeta(std::string_view bytes, ObjectMeta& meta) {
+  Decoder in(bytes);
+  meta.cleared = BatchSeq(in.Varint());
+  meta.applied = EntryId(in.Varint());
+  meta.known_since = EntryId(in.Varint());
+  meta.progress = in.Bytes();
+  return in.Finished() && meta.known_since <= meta.applied;
+}
+
+std::string EncodeRange(std::string_view from, std::string_view to) {
+  std::string out;
+  PutBytes(out, from);
+  PutBytes(out, to);
+  return out;
+}
+
+bool DecodeRange(std::string_view bytes, RangeDelete& range) {
+  Decoder in(bytes);
+  range.from = in.Bytes();
+  range.to = in.Bytes();
+  return in.Finished();
+}
 
 const DirectoryEntry* ObjectDirectory::FindEvenDropped(std::string_view object) const {
   const auto it = map_.find(object);

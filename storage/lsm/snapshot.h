@@ -3,13 +3,16 @@
 #ifndef PAXOSSTORE_STORAGE_LSM_SNAPSHOT_H_
 #define PAXOSSTORE_STORAGE_LSM_SNAPSHOT_H_
 
+#include <cstddef>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "core/base/ids.h"
 #include "core/elements/element_view.h"
+#include "core/elements/storage_engine.h"
 #include "storage/lsm/memtable.h"
 #include "storage/lsm/object_directory.h"
 #include "storage/lsm/sstable.h"
@@ -56,6 +59,12 @@ class Snapshot : public ElementView {
 
   const SnapshotState state_;
 };
+
+// Finds what has changed in an object since an entry: StorageEngine::ReadChanges.
+// The caller sets `version`. Skips blocks that, according to the index, have nothing newer than
+// `since`.
+absl::StatusOr<StorageEngine::Changes> ReadChanges(const Snapshot& snapshot, EntryId since,
+                                                   std::string_view after, size_t bytes_max);
 
 }  // namespace paxosstore::storage::lsm
 

@@ -1,7 +1,7 @@
 # The Main/Delta storage engine. See README.md and FORMAT.md in this directory.
 paxosstore_library(storage_main_delta
   SOURCES block.cc changes.cc delta_layer.cc delta_log.cc delta_recovery.cc format.cc history.cc log_record.cc
-    main_delta_engine.cc main_delta_invariants.cc main_delta_opening.cc main_file.cc main_part.cc main_store.cc merge_job.cc
-    merger.cc object_table.cc reclaimer.cc replay.cc run.cc run_builder.cc source.cc table_view.cc tables.cc
+    main_delta_engine.cc main_delta_invariants.cc main_file.cc main_part.cc main_store.cc merge_job.cc
+    merger.cc object_table.cc reclaimer.cc run.cc source.cc table_view.cc tables.cc
   LINK storage_engine_log storage_log core_base core_elements core_runtime absl::btree absl::any_invocable absl::status
     absl::statusor absl::strings)

@@ -81,7 +81,7 @@ class MainDeltaEngine : public StorageEngine {
   DeltaLog::Events LogEvents();
   Merger::Events MergerEvents();
 
-  // Opening: main_delta_opening.cc.
+  // These functions open the engine.
   void Adopt(const std::string& name, RecoveredTable& recovered);
   bool Build(RecoveredTable& recovered, ObjectTable& table);
   void OnStarted();

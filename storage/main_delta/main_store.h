@@ -18,7 +18,6 @@
 #include "storage/main_delta/main_file.h"
 #include "storage/main_delta/options.h"
 #include "storage/main_delta/run.h"
-#include "storage/main_delta/run_builder.h"
 
 namespace paxosstore::storage::main_delta {
 

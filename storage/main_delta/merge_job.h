@@ -18,7 +18,7 @@
 #include "storage/main_delta/log_record.h"
 #include "storage/main_delta/main_store.h"
 #include "storage/main_delta/options.h"
-#include "storage/main_delta/run_builder.h"
+#include "storage/main_delta/run.h"
 #include "storage/main_delta/table_view.h"
 
 namespace paxosstore::storage::main_delta {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/crc32c.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
@@ -113,6 +114,37 @@ absl::Status Run::Malformed(size_t block) const {
 size_t BlockOf(const RunIndex& index, std::string_view name) {
   const auto after = std::ranges::upper_bound(index, name, std::less<>(), &BlockPlace::first);
   return after == index.begin() ? 0 : static_cast<size_t>(after - index.begin()) - 1;
+}
+
+void RunBuilder::Add(std::string_view name, std::string_view value) {
+  block_.Add(name, value);
+  ++elements_;
+  if (block_.bytes() >= block_bytes_ || BUGGIFY(kTinyBlock)) FinishBlock();
+}
+
+void RunBuilder::FinishBlock() {
+  BlockPlace place;
+  place.first = block_.first();
+  place.offset = blocks_.size();
+  const std::string block = block_.Finish();
+  place.bytes = block.size();
+  place.crc = Crc32c(block);
+  blocks_ += block;
+  index_.push_back(std::move(place));
+}
+
+BuiltRun RunBuilder::Finish() {
+  if (!block_.empty()) FinishBlock();
+  BuiltRun built;
+  const std::string index = EncodeIndex(index_);
+  built.place.blocks_bytes = blocks_.size();
+  built.place.index_bytes = index.size();
+  built.place.index_crc = Crc32c(index);
+  built.place.elements = std::exchange(elements_, 0);
+  built.place.first = index_.front().first;
+  built.bytes = std::exchange(blocks_, {}) + index;
+  index_.clear();
+  return built;
 }
 
 }  // namespace paxosstore::storage::main_delta

@@ -1,3 +1,3 @@
 paxosstore_library(storage_posix
-  SOURCES folder_lock.cc posix_disk.cc posix_error.cc posix_file.cc read_threads.cc sync_threads.cc
+  SOURCES posix_disk.cc posix_error.cc posix_file.cc read_threads.cc sync_threads.cc
   LINK core_runtime absl::status absl::statusor Threads::Threads)

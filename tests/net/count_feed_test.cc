@@ -1,10 +1,9 @@
 // The two ends of the exchange of subscriber counts, without a network and with a clock that the
 // test moves.
-#include "net/server/count_feed.h"
 
 #include <gtest/gtest.h>
 
-#include "net/server/remote_counts.h"
+#include "net/server/count_sync.h"
 
 namespace paxosstore::net {
 namespace {

@@ -4,7 +4,6 @@
 #include <string_view>
 #include <vector>
 
-#include "net/resp/inline_request.h"
 #include "net/resp/request_parser.h"
 
 namespace paxosstore::net {

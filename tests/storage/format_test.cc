@@ -9,7 +9,6 @@
 
 #include "core/base/crc32c.h"
 #include "storage/log/entry_codec.h"
-#include "storage/log/kept_codec.h"
 #include "storage/log/record.h"
 #include "tests/storage/format_page.h"
 #include "tests/storage/machine.h"

@@ -9,7 +9,6 @@
 #include <set>
 #include <vector>
 
-#include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
 #include "storage/entries/replay.h"
 #include "tests/storage/machine.h"

@@ -1,6 +1,6 @@
 paxosstore_count_coverage()
 paxosstore_library(paxosstored_program
-  SOURCES console_log.cc program.cc
+  SOURCES program.cc
   LINK net_password_hash net_node tools_command_line absl::str_format spdlog::spdlog)
 add_executable(paxosstored main.cc)
 target_link_libraries(paxosstored PRIVATE paxosstored_program net_system paxosstore::warnings)

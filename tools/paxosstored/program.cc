@@ -1,6 +1,12 @@
 #include "tools/paxosstored/program.h"
 
+#include <spdlog/logger.h>
+#include <spdlog/sinks/sink.h>
+
 #include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -8,6 +14,7 @@
 #include "absl/strings/str_format.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/runtime/system.h"
 #include "core/wire/frame.h"
 #include "net/node/config.h"
 #include "net/node/listen_check.h"
@@ -18,10 +25,66 @@
 #include "net/tls/node_tls.h"
 #include "storage/log/file_format.h"
 #include "tools/command_line/command_line.h"
-#include "tools/paxosstored/console_log.h"
 
 namespace paxosstore {
 namespace {
+
+// Returns the date and time that is `ms` milliseconds after the start of 1970.
+std::string TimeStamp(int64_t ms) {
+  const std::chrono::milliseconds since_epoch(ms);
+  const auto days = std::chrono::floor<std::chrono::days>(since_epoch);
+  const std::chrono::year_month_day date{std::chrono::sys_days(days)};
+  const std::chrono::hh_mm_ss time(since_epoch - days);
+  return absl::StrFormat("%04d-%02d-%02d %02d:%02d:%02d.%03d", int{date.year()},
+                         unsigned{date.month()}, unsigned{date.day()}, time.hours().count(),
+                         time.minutes().count(), time.seconds().count(), time.subseconds().count());
+}
+
+// Returns the ANSI escape sequence for the colour of `level`.
+const char* ColourOf(spdlog::level::level_enum level) {
+  if (level >= spdlog::level::critical) return "\033[1m\033[41m";
+  if (level == spdlog::level::err) return "\033[31m\033[1m";
+  if (level == spdlog::level::warn) return "\033[33m\033[1m";
+  return level == spdlog::level::info ? "\033[32m" : "\033[36m";
+}
+
+// The sink needs no lock, because it has no mutable state and prints each line in one call.
+class ConsoleSink : public spdlog::sinks::sink {
+ public:
+  explicit ConsoleSink(System* system)
+      : system_(system), is_terminal_(system->console().IsTerminal(Console::Channel::kError)) {}
+
+  void log(const spdlog::details::log_msg& message) override {
+    Console& console = system_->console();
+    const WallTime now = system_->clock().WallNow();
+    const spdlog::string_view_t level = spdlog::level::to_string_view(message.level);
+    console.PrintError(absl::StrFormat(
+        "%s %s%-8s%s %s\n", TimeStamp(now.ms + console.UtcOffsetAt(now).ns / 1'000'000),
+        is_terminal_ ? ColourOf(message.level) : "", absl::string_view(level.data(), level.size()),
+        is_terminal_ ? "\033[m" : "",
+        absl::string_view(message.payload.data(), message.payload.size())));
+  }
+  // The console flushes each line, and the format is fixed.
+  void flush() override {}
+  void set_pattern(const std::string&) override {}
+  void set_formatter(std::unique_ptr<spdlog::formatter>) override {}
+
+ private:
+  System* const system_;
+  const bool is_terminal_;
+};
+
+// The log of a node: lines such as "2026-03-01 12:00:00.000 info     stopped" on the standard error
+// stream.
+// Returns a logger that prints the messages of `level` ("debug", "info", "warn" or "error") and
+// above, with the time of the system's clock. A terminal shows the level in colour. Any thread may
+// use the logger. `system` must outlive it.
+std::shared_ptr<spdlog::logger> NewConsoleLog(System& system, const std::string& level) {
+  auto log =
+      std::make_shared<spdlog::logger>("paxosstored", std::make_shared<ConsoleSink>(&system));
+  log->set_level(spdlog::level::from_str(level));
+  return log;
+}
 
 constexpr int kExitFailure = 1;
 constexpr int kExitUsage = CommandLine::kBadUsage;

@@ -1,6 +1,6 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
 paxosstore_library(tools_paxsim
-  SOURCES bugs_command.cc calibrate_command.cc check_command.cc check_registers.cc check_store.cc dump_output.cc
+  SOURCES bugs_command.cc calibrate_command.cc check_command.cc dump_output.cc
     explore_command.cc guest_flags.cc history_output.cc real_command.cc scenario_files.cc store_hooks.cc
     store_subject.cc
   LINK paxsim_commands reports_real reports_store reports_store_dump scenarios sim_bugs sim_calibrate sim_check_formats sim_guest

@@ -1,25 +1,72 @@
 // paxsim check: runs the history checker on a file.
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
+#include <cstdint>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <memory>
 #include <sstream>
 #include <string>
 #include <system_error>
+#include <utility>
+#include <vector>
 
+#include "absl/status/statusor.h"
+#include "core/base/status_macros.h"
 #include "reports/check_page.h"
+#include "reports/check_report.h"
 #include "reports/check_text.h"
-#include "tools/paxsim/check_registers.h"
-#include "tools/paxsim/check_store.h"
+#include "sim/lib/check/formats/edn.h"
+#include "sim/lib/check/formats/formats.h"
+#include "sim/lib/check/register_check.h"
+#include "sim/lib/check/register_evidence.h"
+#include "sim/lib/check/register_steps.h"
+#include "sim/store/model/history/file/history_file.h"
+#include "sim/store/model/history/history_evidence.h"
+#include "sim/store/model/history/linearizability.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim_commands/campaign/flags.h"
 #include "tools/paxsim_commands/version.h"
 
 namespace paxosstore::paxsim {
+namespace {
 
+struct CheckFlags {
+  std::string file;
+  std::string format;
+  std::string html;
+  std::string initial;  // The value with which each register starts; empty if it starts unwritten.
+  std::string time;     // The limit on the duration of all searches; empty if there is none.
+  uint64_t budget = 20'000'000;
+  bool ignore_versions = false;
+};
+
+// The maximum number of search steps for finding the evidence of a violation, which is a small set
+// of operations that proves it.
+inline constexpr uint64_t kEvidenceBudget = 2'000'000;
+
+struct KeyToCheck {
+  // Checks whether the key's history is linearizable. The caller adds the elapsed time and the
+  // evidence of a violation to the result.
+  std::function<reports::CheckedKey()> judge;
+  // Returns a small set of operations that proves that the key's history is not linearizable.
+  std::function<sim::Evidence()> find_evidence;
+  // Returns Bar::lines for the operation of this key whose Span::start is `start`.
+  std::function<std::string(uint64_t start)> lines_of;
+};
+
+// The input of `paxsim check`: a history split into keys, each of which is checked for
+// linearizability separately.
+struct HistoryToCheck {
+  std::vector<KeyToCheck> keys;
+  std::string about;  // Describes the run that produced the history, if the file names it.
+};
+
+// Returns the contents of the file, or NotFound if it cannot be read.
 absl::StatusOr<std::string> ReadWhole(const std::string& path) {
   errno = 0;
   std::ifstream file(path, std::ios::binary);
@@ -32,7 +79,136 @@ absl::StatusOr<std::string> ReadWhole(const std::string& path) {
   return text.str();
 }
 
-namespace {
+reports::CheckedKey Judge(sim::RegisterHistories& histories, size_t which,
+                          const CheckFlags& flags) {
+  const sim::RegisterHistory& history = histories.keys[which];
+  const sim::RegisterVerdict decided =
+      sim::CheckRegister(history.operations, &histories.values, flags.budget);
+  reports::CheckedKey key;
+  key.name = history.key.empty() && histories.keys.size() > 1 ? "\"\"" : history.key;
+  key.operations = history.operations.size() - (flags.initial.empty() ? 0 : 1);
+  key.verdict = decided.verdict;
+  key.layer = std::string(decided.layer);
+  if (decided.shortage != sim::Shortage::kBudget) key.evidence.why = ToString(decided.shortage);
+  return key;
+}
+
+constexpr char kInitialProcess[] = "--initial";
+
+// Begins the history of each register with a write of the value of --initial.
+absl::Status AddInitialWrites(const CheckFlags& flags, sim::RegisterHistories* histories) {
+  size_t at = 0;
+  const absl::StatusOr<sim::Edn> value = sim::ReadEdn(flags.initial, &at);
+  if (!value.ok() || sim::SkipToEdn(flags.initial, &at)) {
+    return absl::InvalidArgumentError(
+        "--initial: expected one value as the file would write it, such as 0 or '\"text\"'");
+  }
+  const sim::RegisterOperation write{
+      .process = kInitialProcess,
+      .verb = sim::RegisterVerb::kWrite,
+      .argument = histories->values.Number(flags.format == "kv" ? value->text : value->ToString()),
+      .span = {1, 2}};
+  for (sim::RegisterHistory& history : histories->keys) {
+    for (sim::RegisterOperation& operation : history.operations) {
+      operation.span.start += write.span.end;
+      if (operation.span.answered()) operation.span.end += write.span.end;
+    }
+    history.operations.insert(history.operations.begin(), write);
+  }
+  return absl::OkStatus();
+}
+
+sim::Evidence EvidenceOfRegister(const std::vector<sim::RegisterOperation>& operations,
+                                 sim::Values* values) {
+  sim::Evidence evidence = InWords(FindEvidence(operations, values, kEvidenceBudget), *values);
+  sim::RegisterSteps steps(operations, values);
+  const sim::SearchResult result = SearchLinearization(steps, kEvidenceBudget);
+  if (result.verdict != sim::Verdict::kViolation) return evidence;
+  evidence.culprit = sim::BarsOf({operations[result.culprit]}, *values).front();
+  evidence.legal = ToString(FindLegalAnswers(operations, values, result.culprit));
+  if (evidence.legal == values->Shown(sim::kAbsent))
+    evidence.legal += " (if registers start with another value, name it with --initial)";
+  return evidence;
+}
+
+// Returns the lines of `text` that have the invocation and the answer of the operation at `start`.
+std::string LinesOfOperation(std::string_view text, const sim::RegisterHistory& history,
+                             uint64_t start) {
+  const sim::RegisterOperation& operation =
+      *std::ranges::find(history.operations, start, [](const auto& one) { return one.span.start; });
+  if (operation.process == kInitialProcess) return "";
+  const auto line = [text](size_t offset) {
+    return std::to_string(std::ranges::count(text.substr(0, offset), '\n') + 1);
+  };
+  if (!operation.span.answered()) return "line " + line(operation.start_offset);
+  return "lines " + line(operation.start_offset) + ", " + line(operation.end_offset);
+}
+
+// Reads the input of `paxsim check` in the formats that other systems record, in which each key is
+// an independent register.
+// Reads the history in flags.file and splits it by key. REQUIRES: flags.format is etcd, jepsen or
+// kv.
+absl::StatusOr<HistoryToCheck> ReadRegisters(const CheckFlags& flags) {
+  ASSIGN_OR_RETURN(std::string contents, ReadWhole(flags.file));
+  const auto text = std::make_shared<const std::string>(std::move(contents));
+  const auto parse = flags.format == "etcd"     ? sim::ParseEtcd
+                     : flags.format == "jepsen" ? sim::ParseJepsen
+                                                : sim::ParseKv;
+  ASSIGN_OR_RETURN(sim::RegisterHistories read, parse(*text, flags.file));
+  if (!flags.initial.empty()) RETURN_IF_ERROR(AddInitialWrites(flags, &read));
+  const auto histories = std::make_shared<sim::RegisterHistories>(std::move(read));
+  HistoryToCheck history;
+  for (size_t i = 0; i < histories->keys.size(); ++i) {
+    history.keys.push_back(
+        {[=] { return Judge(*histories, i, flags); },
+         [=] { return EvidenceOfRegister(histories->keys[i].operations, &histories->values); },
+         [=](uint64_t start) { return LinesOfOperation(*text, histories->keys[i], start); }});
+  }
+  return history;
+}
+
+reports::CheckedKey Judge(const sim::ObjectHistory& object, const CheckFlags& flags) {
+  sim::CheckOptions options;
+  options.search_budget = flags.budget;
+  options.use_versions = !flags.ignore_versions;
+  const sim::HistoryVerdict decided = sim::DecideHistory(object.operations, options);
+  reports::CheckedKey key;
+  key.name = object.object;
+  key.operations = object.operations.size();
+  key.verdict = decided.verdict;
+  key.layer = std::string(decided.layer);
+  if (key.verdict == sim::Verdict::kUndecided) key.evidence.why = decided.why;
+  return key;
+}
+
+// After its header, the file has one line for each operation, in the order of their starts.
+std::string LineOfOperation(const sim::RecordedHistory& history, uint64_t start) {
+  ptrdiff_t earlier = 0;
+  for (const sim::ObjectHistory& object : history.objects) {
+    earlier += std::ranges::lower_bound(object.operations, start, {}, &sim::Operation::start) -
+               object.operations.begin();
+  }
+  return "line " + std::to_string(earlier + 2);
+}
+
+// Reads the input of `paxsim check` in the format `store`, which `paxsim run --history` writes. The
+// history is split by object.
+absl::StatusOr<HistoryToCheck> ReadStore(const CheckFlags& flags) {
+  ASSIGN_OR_RETURN(const std::string text, ReadWhole(flags.file));
+  ASSIGN_OR_RETURN(sim::RecordedHistory read, sim::ReadHistory(text, flags.file));
+  const auto recorded = std::make_shared<const sim::RecordedHistory>(std::move(read));
+  HistoryToCheck history;
+  history.about = "scenario " + recorded->scenario + ", seed " + std::to_string(recorded->seed);
+  for (size_t i = 0; i < recorded->objects.size(); ++i) {
+    history.keys.push_back(
+        {[recorded, i, flags] { return Judge(recorded->objects[i], flags); },
+         [recorded, i] {
+           return sim::FindEvidence(recorded->objects[i].operations, kEvidenceBudget);
+         },
+         [recorded](uint64_t start) { return LineOfOperation(*recorded, start); }});
+  }
+  return history;
+}
 
 using Clock = std::chrono::steady_clock;
 

@@ -14,7 +14,7 @@
 #include "core/model/errors.h"
 #include "core/model/lists/list.h"
 #include "core/model/number.h"
-#include "core/model/pop_options.h"
+#include "core/model/options.h"
 
 namespace paxosstore::model {
 namespace {

@@ -1,9 +1,10 @@
-#include "core/model/script/lua_bits.h"
-
+// The library `bit` of scripts: operations on numbers of 32 bits.
 #include <bit>
 #include <cmath>
 #include <cstdint>
 #include <cstdio>
+
+#include "core/model/script/lua_library.h"
 
 namespace paxosstore::model {
 namespace {

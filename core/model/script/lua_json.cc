@@ -1,9 +1,9 @@
-#include "core/model/script/lua_json.h"
-
+// The library `cjson` of scripts, with bounds for the depth and size of what it reads and writes.
 #include <algorithm>
 #include <cstddef>
 
 #include "absl/cleanup/cleanup.h"
+#include "core/model/script/lua_library.h"
 #include "core/model/script/lua_state.h"
 #include "core/model/script/lua_values.h"
 #include "core/model/script/lua_wrapped.h"

@@ -1,3 +1,4 @@
+// Limits the work of Lua's standard library functions, which the instruction count does not cover.
 #include "core/model/script/lua_library.h"
 
 #include <algorithm>

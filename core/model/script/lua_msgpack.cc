@@ -1,5 +1,4 @@
-#include "core/model/script/lua_msgpack.h"
-
+// The library `cmsgpack` of scripts: pack(value ...) and unpack(bytes).
 #include <bit>
 #include <cmath>
 #include <cstdint>
@@ -7,6 +6,7 @@
 
 #include "core/base/codec.h"
 #include "core/model/script/lua_allocator.h"
+#include "core/model/script/lua_library.h"
 #include "core/model/script/lua_state.h"
 
 namespace paxosstore::model {

@@ -3,12 +3,7 @@
 #include <cstdlib>
 
 #include "core/base/check.h"
-#include "core/model/script/lua_bits.h"
-#include "core/model/script/lua_json.h"
 #include "core/model/script/lua_library.h"
-#include "core/model/script/lua_msgpack.h"
-#include "core/model/script/lua_patterns.h"
-#include "core/model/script/lua_struct.h"
 
 namespace paxosstore::model {
 namespace {

@@ -1,5 +1,4 @@
-#include "core/model/script/lua_struct.h"
-
+// The Lua library `struct` of Redis, which converts between values and binary records.
 #include <algorithm>
 #include <bit>
 #include <cstdint>
@@ -8,6 +7,7 @@
 #include <string_view>
 
 #include "core/model/script/lua_allocator.h"
+#include "core/model/script/lua_library.h"
 #include "core/model/script/lua_state.h"
 
 namespace paxosstore::model {

@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <boost/uuid/detail/sha1.hpp>
 #include <map>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "absl/strings/escaping.h"
+#include "absl/strings/str_split.h"
 #include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
@@ -15,10 +19,57 @@
 #include "core/model/script/lua_redis.h"
 #include "core/model/script/lua_state.h"
 #include "core/model/script/lua_values.h"
-#include "core/model/script/shebang.h"
 
 namespace paxosstore::model {
 namespace {
+
+// Parses the optional first line of a script, such as "#!lua flags=no-writes".
+struct Shebang {
+  // The source after the shebang. It includes the line break, so line numbers stay the same.
+  std::string_view body;
+  bool read_only = false;
+  std::string error;  // why the shebang line is invalid; empty if it is valid or absent
+};
+
+// These flags are accepted, but have no effect in this store.
+constexpr std::string_view kAllowances[] = {"allow-oom", "allow-stale", "no-cluster",
+                                            "allow-cross-slot-keys"};
+
+void ParseFlags(std::string_view flags, Shebang& shebang) {
+  const std::vector<std::string> words =
+      absl::StrSplit(absl::string_view(flags.data(), flags.size()), ',', absl::SkipEmpty());
+  for (const std::string& flag : words) {
+    if (flag == "no-writes") {
+      shebang.read_only = true;
+    } else if (std::ranges::find(kAllowances, flag) == std::end(kAllowances)) {
+      shebang.error = "ERR Unexpected flag in script shebang: " + Quotable(flag);
+    }
+  }
+}
+
+Shebang ParseShebang(std::string_view source) {
+  if (!source.starts_with("#!")) return {source, false, {}};
+  const size_t end = source.find('\n');
+  if (end == std::string_view::npos) return {{}, false, "ERR Invalid script shebang"};
+  Shebang shebang{source.substr(end), false, {}};
+  const std::vector<std::string> words =
+      absl::StrSplit(absl::string_view(source.data() + 2, end - 2), ' ', absl::SkipEmpty());
+  if (words.empty() || words[0] != "lua") {
+    shebang.error = "ERR Unexpected engine in script shebang: #!" +
+                    Quotable(words.empty() ? std::string() : words[0]);
+    return shebang;
+  }
+  constexpr std::string_view kFlags = "flags=";
+  for (size_t i = 1; i < words.size(); ++i) {
+    const std::string_view word = words[i];
+    if (word.starts_with(kFlags)) {
+      ParseFlags(word.substr(kFlags.size()), shebang);
+    } else {
+      shebang.error = "ERR Unknown lua shebang option: " + Quotable(word);
+    }
+  }
+  return shebang;
+}
 
 // The chunk name, with which Lua prefixes its error messages.
 constexpr char kChunk[] = "@user_script";

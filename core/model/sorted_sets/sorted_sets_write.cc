@@ -12,7 +12,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
-#include "core/model/pop_options.h"
+#include "core/model/options.h"
 #include "core/model/sorted_sets/sorted_set.h"
 
 namespace paxosstore::model {

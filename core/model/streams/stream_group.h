@@ -88,6 +88,16 @@ class StreamGroup {
 // Returns the names of the consumer groups, in ascending order.
 std::vector<std::string> GroupsOf(const Stream& stream);
 
+// How far a consumer group is behind its stream. Where entries were deleted, this may not be known.
+
+// Returns how many entries were ever added up to and including `id`, or nullopt if unknown.
+std::optional<uint64_t> AddedUpTo(const Stream& stream, StreamId id);
+// Returns the consumer group's count of entries read (GroupHead::entries_read) after one more
+// entry, `head.last`, was delivered to it. Returns nullopt if the count is unknown.
+std::optional<uint64_t> EntriesReadAfterOne(const Stream& stream, const GroupHead& head);
+// Returns the number of entries that the group has not read, or nullopt if unknown.
+std::optional<uint64_t> LagOf(const Stream& stream, const GroupHead& head);
+
 }  // namespace paxosstore::model
 
 #endif  // PAXOSSTORE_CORE_MODEL_STREAMS_STREAM_GROUP_H_

@@ -15,7 +15,6 @@
 #include "core/model/number.h"
 #include "core/model/reply_budget.h"
 #include "core/model/streams/stream_group.h"
-#include "core/model/streams/stream_lag.h"
 #include "core/model/streams/stream_options.h"
 #include "core/model/streams/stream_reply.h"
 

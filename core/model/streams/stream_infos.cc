@@ -11,7 +11,6 @@
 #include "core/model/errors.h"
 #include "core/model/number.h"
 #include "core/model/streams/stream_group.h"
-#include "core/model/streams/stream_lag.h"
 #include "core/model/streams/stream_reply.h"
 
 namespace paxosstore::model {

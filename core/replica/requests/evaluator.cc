@@ -13,7 +13,7 @@
 #include "core/model/key_versions.h"
 #include "core/model/keyspace.h"
 #include "core/model/limits.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 
 namespace paxosstore {
 

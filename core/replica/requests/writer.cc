@@ -14,7 +14,7 @@
 #include "core/cluster/members_object.h"
 #include "core/model/key_table.h"
 #include "core/model/limits.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 
 namespace paxosstore {
 namespace {

@@ -7,7 +7,7 @@
 #include "core/base/decision.h"
 #include "core/model/command_table.h"
 #include "core/model/key_versions.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/writer.h"
 

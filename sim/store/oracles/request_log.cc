@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/model/command_table.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "core/paxoslog/request_window.h"
 #include "sim/store/model/history/sequential.h"
 

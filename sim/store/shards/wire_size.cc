@@ -2,7 +2,7 @@
 
 #include <variant>
 
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 
 namespace paxosstore::sim {
 namespace {

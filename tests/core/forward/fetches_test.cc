@@ -1,6 +1,6 @@
 #include "core/forward/fetches.h"
 
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "tests/core/forward/forwarder_fixture.h"
 
 namespace paxosstore {

@@ -1,6 +1,4 @@
 // The pattern functions of scripts against those of the Lua library.
-#include "core/model/script/lua_patterns.h"
-
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -8,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/model/script/lua_library.h"
 #include "core/model/script/lua_state.h"
 
 namespace paxosstore::model {

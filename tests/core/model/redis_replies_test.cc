@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/model/command_table.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "tests/core/elements/map_view.h"
 #include "tests/core/model/run_command.h"
 

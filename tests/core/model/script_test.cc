@@ -7,7 +7,7 @@
 
 #include "core/model/attached_messages.h"
 #include "core/model/key_table.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "core/model/seed.h"
 #include "tests/core/model/run_command.h"
 

@@ -6,7 +6,7 @@
 #include "core/base/check.h"
 #include "core/model/attached_messages.h"
 #include "core/model/key_prefixes.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "core/model/whole_state.h"
 #include "tests/fuzz/target.h"
 

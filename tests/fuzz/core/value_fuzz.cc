@@ -7,7 +7,7 @@
 #include "core/cluster/declaration_record.h"
 #include "core/elements/element_batch.h"
 #include "core/model/object_state.h"
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "core/model/tables/table_schema.h"
 #include "core/paxos/value.h"
 #include "core/paxoslog/request_window.h"

@@ -2,7 +2,6 @@
 #include <string_view>
 
 #include "core/base/codec.h"
-#include "storage/entries/hint_entry.h"
 #include "storage/entries/hint_format.h"
 #include "tests/fuzz/target.h"
 

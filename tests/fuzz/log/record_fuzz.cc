@@ -9,7 +9,6 @@
 #include "storage/entries/memory_file.h"
 #include "storage/log/entry_codec.h"
 #include "storage/log/format.h"
-#include "storage/log/kept_codec.h"
 #include "storage/log/record.h"
 #include "tests/fuzz/target.h"
 

@@ -7,7 +7,7 @@
 
 #include "core/base/check.h"
 #include "storage/lsm/key.h"
-#include "storage/lsm/object_meta.h"
+#include "storage/lsm/object_directory.h"
 #include "storage/lsm/record.h"
 #include "tests/fuzz/target.h"
 

@@ -8,7 +8,7 @@
 
 #include "storage/lsm/key.h"
 #include "storage/lsm/manifest_format.h"
-#include "storage/lsm/object_meta.h"
+#include "storage/lsm/object_directory.h"
 #include "storage/lsm/record.h"
 #include "storage/lsm/stored_block.h"
 #include "storage/lsm/table_info.h"

@@ -1,10 +1,10 @@
-#include "tools/bench/load/histogram.h"
-
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
 #include <vector>
+
+#include "tools/bench/load/latency_recorder.h"
 
 namespace paxosstore::bench {
 namespace {

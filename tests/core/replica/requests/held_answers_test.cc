@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "core/model/reply_codec.h"
+#include "core/model/reply.h"
 #include "tests/core/replica/lone_replica.h"
 
 namespace paxosstore {
