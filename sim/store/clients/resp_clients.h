@@ -15,11 +15,13 @@
 #include "sim/lib/kernel/judge.h"
 #include "sim/store/clients/cluster_facts.h"
 #include "sim/store/clients/workload/client_observer.h"
-#include "sim/store/clients/workload/client_session.h"
 #include "sim/store/clients/workload/workload_spec.h"
 #include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {
+
+class ClientCuts;
+class LuaClients;
 
 class RespClients {
  public:
@@ -44,7 +46,7 @@ class RespClients {
     const TlsContext* tls = nullptr;   // If this is null, no client uses TLS.
   };
 
-  explicit RespClients(Context context);
+  explicit RespClients(const Context& context);
   // Call this on the loop, or while the loop is not running.
   ~RespClients();
 
@@ -80,6 +82,10 @@ class RespClients {
 
   std::shared_ptr<State> state_;
 };
+
+// Switches on a random subset of the behaviours in WorkloadSpec::resp, and removes from `workload`
+// what cannot be judged without the replicas' logs. Call it after the rest has been drawn.
+void DrawRespUse(RandomStream& random, WorkloadSpec* workload);
 
 }  // namespace paxosstore::sim
 

@@ -1,6 +1,5 @@
 paxosstore_library(sim_oracles
-  SOURCES complete_listing.cc pipeline_order.cc transactions.cc waiters_wake.cc
-    budgets.cc convergence.cc exactly_once.cc health.cc names.cc promise.cc no_gap.cc requests_end.cc right_to_stall.cc chosen_agreement.cc chosen_kept.cc
+  SOURCES budgets.cc convergence.cc exactly_once.cc health.cc names.cc promise.cc no_gap.cc requests_end.cc right_to_stall.cc chosen_agreement.cc chosen_kept.cc
     durable_before_visible.cc ledger.cc one_value_per_ballot.cc promises_monotone.cc report.cc skips.cc state_book.cc
     layout_rules.cc regions.cc views_within_actual.cc watch.cc
     claim_book.cc claims.cc complete_repair.cc legal_ballots.cc read_quorum.cc safe_changes.cc votes_remembered.cc

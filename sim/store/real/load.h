@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/lib/kernel/judge.h"
-#include "sim/store/clients/workload/client_session.h"
+#include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/waits.h"

@@ -1,5 +1,5 @@
 // One client of a system other than PaxosStore, in a thread of its own. It draws the plain
-// operations that a simulated client (sim/store/clients/workload/client.h) draws for the same seed,
+// operations that a simulated client (sim/store/clients/store_client.h) draws for the same seed,
 // but uses only what every such system has:
 //
 // - Requests have no ids. A write whose outcome is unknown is not sent again; a read is.
@@ -11,8 +11,8 @@
 #include <memory>
 #include <vector>
 
-#include "sim/store/clients/workload/client.h"
 #include "sim/store/clients/workload/client_draws.h"
+#include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"

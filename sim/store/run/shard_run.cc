@@ -3,8 +3,7 @@
 #include <memory>
 #include <utility>
 
-#include "sim/store/clients/workload/client_pool.h"
-#include "sim/store/clients/workload/final_reads.h"
+#include "sim/store/clients/client_pool.h"
 #include "sim/store/oracles/budgets.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/monitors.h"

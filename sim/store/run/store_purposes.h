@@ -7,7 +7,6 @@
 #include "sim/lib/kernel/decisions.h"
 #include "sim/lib/network/sim_network.h"
 #include "sim/lib/system/threads.h"
-#include "sim/store/clients/purposes.h"
 #include "sim/store/clients/workload/client_draws.h"
 
 namespace paxosstore::sim {

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/store/clients/swarm_use.h"
+#include "sim/store/clients/resp_clients.h"
 #include "sim/store/nodes/mistakes/mistakes.h"
 #include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/swarm.h"

@@ -21,6 +21,16 @@ inline constexpr Purpose kAbandon("abandon", 15);
 inline constexpr Purpose kRetryPause("retry pause", 16);
 inline constexpr Purpose kClientLoss("client loss", 17);
 inline constexpr Purpose kClientDelay("client delay", 18);
+
+// Only RESP clients make the remaining choices.
+//
+// The details of an operation that ScriptedOperation does not hold, such as the size of a scan.
+inline constexpr Purpose kOperationDetails = Purpose("operation details").DefiningOperations();
+// The protocol version of a connection, the way in which requests are sent, and all misbehaviour.
+// Without these choices a client speaks RESP3 and behaves well, so a shrinker can remove them.
+inline constexpr Purpose kClientManner("client manner");
+// Whether an OperationKind::kPublish checks counts, and whether it uses a shard channel.
+inline constexpr Purpose kPubsubForm = Purpose("pub/sub form").DefiningOperations();
 }  // namespace purposes
 
 class ClientDraws {

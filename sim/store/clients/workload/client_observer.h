@@ -10,6 +10,15 @@
 
 namespace paxosstore::sim {
 
+// Counts operations by outcome, and their attempts, summed over all clients of a run.
+struct ClientCounters {
+  uint64_t ok = 0;
+  uint64_t unknown = 0;
+  uint64_t not_done = 0;
+  uint64_t attempts = 0;
+  uint64_t retries_answered = 0;  // operations that succeeded after more than one attempt
+};
+
 class ClientObserver {
  public:
   // Identifies one sending of a request. Clients are numbered from 1, and the attempts of a client

@@ -1,13 +1,13 @@
 #include "sim/store/clients/workload/command_maker.h"
 
 #include <algorithm>
+#include <numeric>
+#include <span>
 #include <utility>
 
 #include "core/base/check.h"
 #include "core/base/object_of_key.h"
 #include "core/base/slots.h"
-#include "sim/store/clients/workload/draw_weighted.h"
-#include "sim/store/clients/workload/internal_commands.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -69,6 +69,24 @@ std::string NameInSlot(const std::string& name, uint32_t slot) {
       if (SlotOfObject(digits) == wanted) return name + "-" + digits;
     }
   }
+}
+
+// Parses `words`, a Redis command name and its arguments. REQUIRES: the command is valid.
+model::Command PublicCommand(std::vector<std::string> words) {
+  std::variant<model::Command, model::Reply> parsed = model::ParseCommand(std::move(words));
+  CHECK(std::holds_alternative<model::Command>(parsed));
+  return std::get<model::Command>(std::move(parsed));
+}
+
+// Draws an index of `weights` with a probability proportional to its weight. REQUIRES: not all
+// weights are 0.
+size_t DrawWeighted(std::span<const uint32_t> weights, RandomStream& random) {
+  const uint64_t sum = std::accumulate(weights.begin(), weights.end(), uint64_t{0});
+  CHECK(sum > 0);
+  uint64_t at = random.Below(sum);
+  size_t place = 0;
+  while (at >= weights[place]) at -= weights[place++];
+  return place;
 }
 
 }  // namespace

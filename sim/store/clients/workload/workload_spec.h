@@ -30,7 +30,7 @@ using TypesOfTen = std::array<uint32_t, model::kKeyTypes>;
 
 // The way in which a client submits an operation to a shard. The history always records the
 // operation's Redis commands; for some kinds the request carries equivalent internal commands
-// instead (internal_commands.h).
+// instead (shard_call.cc).
 enum class OperationKind : uint8_t {
   kPlain,
   // A WATCH of one key. The operation's only command is a read of that key.

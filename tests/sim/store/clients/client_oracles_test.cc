@@ -1,10 +1,8 @@
 // Each oracle that is a plain function or a ledger accepts a right outcome and rejects a wrong one.
 #include <gtest/gtest.h>
 
-#include "sim/store/clients/job_ledger.h"
-#include "sim/store/clients/key_ledger.h"
-#include "sim/store/clients/replies.h"
-#include "sim/store/clients/reply_checks.h"
+#include "sim/store/clients/resp/ledgers.h"
+#include "sim/store/clients/resp/replies.h"
 
 namespace paxosstore::sim::resp {
 namespace {
@@ -54,11 +52,11 @@ TEST(KeyLedger, AScanReturnsEachLastingKeyOnce) {
   const uint64_t since = keys.Mark();
   keys.BeginWrite("new", "a");
   keys.EndWrite("new", Fate::kOk);
-  EXPECT_FALSE(keys.FindWrongScan({"old"}, since));
-  EXPECT_FALSE(keys.FindWrongScan({"new", "old"}, since));
-  EXPECT_TRUE(keys.FindWrongScan({"new"}, since));
-  EXPECT_TRUE(keys.FindWrongScan({"old", "old"}, since));
-  EXPECT_TRUE(keys.FindWrongScan({"old", "never"}, since));
+  EXPECT_FALSE(FindWrongListing({"old"}, keys.Expected(since), true));
+  EXPECT_FALSE(FindWrongListing({"new", "old"}, keys.Expected(since), true));
+  EXPECT_TRUE(FindWrongListing({"new"}, keys.Expected(since), true));
+  EXPECT_TRUE(FindWrongListing({"old", "old"}, keys.Expected(since), true));
+  EXPECT_TRUE(FindWrongListing({"old", "never"}, keys.Expected(since), true));
 }
 
 TEST(JobLedger, JobsAreNeitherLostNorRepeated) {

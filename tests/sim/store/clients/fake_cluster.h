@@ -13,6 +13,7 @@
 #include "core/runtime/event_loop.h"
 #include "net/resp/request_parser.h"
 #include "sim/store/clients/cluster_facts.h"
+#include "sim/store/clients/workload/commands/forms.h"
 
 namespace paxosstore::sim::resp {
 

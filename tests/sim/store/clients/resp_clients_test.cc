@@ -5,7 +5,6 @@
 
 #include "absl/strings/str_cat.h"
 #include "sim/store/clients/oracle_names.h"
-#include "sim/store/clients/swarm_use.h"
 #include "tests/sim/store/clients/fake_cluster.h"
 
 namespace paxosstore::sim::resp {
@@ -95,7 +94,7 @@ TEST(RespClients, FindALackOfProgressOnlyWhenAnswersAreExpected) {
 TEST(RespClients, FindAnExecAfterAChange) {
   ClientsRun run(Answering({{"get", "+QUEUED\r\n"}, {"EXEC", "*2\r\n_\r\n_\r\n"}}));
   run.spec.use.transactions = kEveryTime;
-  EXPECT_EQ(run.Go(), kWatchSeesChangesName);
+  EXPECT_EQ(run.Go(), "WATCH isolates");
 }
 
 TEST(RespClients, FindAPartOfASplitCommandThatWasNotDone) {
@@ -109,14 +108,14 @@ TEST(RespClients, FindAPartOfASplitCommandThatWasNotDone) {
     return reply;
   });
   run.spec.resp.split_commands = kEveryTime;
-  EXPECT_EQ(run.Go(), kNotDoneIsTrueName);
+  EXPECT_EQ(run.Go(), "not done is true");
 }
 
 TEST(RespClients, FindAScanThatDoesNotEnd) {
   const std::string page = "*2\r\n$1\r\n7\r\n*0\r\n";
   ClientsRun run(Answering({{"SCAN", page}, {"HSCAN", page}, {"KEYS", "*0\r\n"}}));
   run.spec.use.listings = kEveryTime;
-  EXPECT_EQ(run.Go(), kScansAreCompleteName);
+  EXPECT_EQ(run.Go(), "listings are complete");
 }
 
 TEST(RespClients, FindLostJobs) {
@@ -165,7 +164,7 @@ TEST(RespClients, FindAMessageThatOvertakesAWrite) {
   ClientsRun run(BrokenPubSub(/*delivers=*/true));
   run.facts.is_fault_free = false;
   run.spec.resp.messages = kEveryTime;
-  EXPECT_EQ(run.Go(), kPublishWaitsName);
+  EXPECT_EQ(run.Go(), "publish follows earlier writes");
 }
 
 TEST(RespClients, FindAWaitThatACutOffNodeDoesNotEnd) {

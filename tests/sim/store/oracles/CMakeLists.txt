@@ -7,4 +7,4 @@ paxosstore_test(sim_oracles_test
 paxosstore_test(sim_mutated_story_test
   SOURCES mutated_story_test.cc mutation.cc mutations_of_claims.cc mutations_of_memory.cc mutations_of_messages.cc
           mutations_of_records.cc naive_judge.cc story.cc
-  LIBRARIES sim_world sim_workload LABELS property)
+  LIBRARIES sim_world sim_store_clients LABELS property)

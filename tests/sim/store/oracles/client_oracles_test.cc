@@ -5,10 +5,10 @@
 #include <variant>
 #include <vector>
 
+#include "sim/store/clients/cancelled_wait.h"
 #include "sim/store/oracles/complete_listing.h"
 #include "sim/store/oracles/pipeline_order.h"
 #include "sim/store/oracles/transactions.h"
-#include "sim/store/oracles/waiters_wake.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -99,44 +99,38 @@ class CompleteListingTest : public testing::Test {
     track.chosen = true;
     track.live_keys = keys;
   }
-  CompleteListing Begin() { return {&judge_, &ledger_, {0, 1}}; }
-  static ObjectPage Page(std::vector<std::string> objects, bool finished) {
+  ListedShard Begin() { return {&ledger_, {0, 1}}; }
+  static ObjectPage PageUptoA(uint64_t live_keys) {
     ObjectPage page;
-    page.upto = objects.back();
-    page.objects = std::move(objects);
-    page.finished = finished;
+    page.upto = "a";
+    page.live_keys = live_keys;
     return page;
   }
 
-  Judge judge_{[] { return Moment{}; }};
   Ledger ledger_{1, nullptr};
 };
 
 TEST_F(CompleteListingTest, AcceptsThatAnObjectIsMissingWhichWasDeletedMeanwhile) {
-  CompleteListing listing = Begin();
+  const ListedShard shard = Begin();
   Choose("b", EntryId(2), 0);
-  listing.OnPage("", Page({"a"}, true));
-  listing.CheckCount(1);
-  listing.CheckCount(2);
-  EXPECT_FALSE(judge_.failed());
+  EXPECT_FALSE(FindWrongListing({"a"}, shard.Expected(), /*is_whole=*/true));
+  EXPECT_FALSE(shard.FindWrongPage("", PageUptoA(1), /*is_stable=*/true));
+  EXPECT_FALSE(shard.FindWrongPage("", PageUptoA(2), /*is_stable=*/true));
 }
 
-TEST_F(CompleteListingTest, RejectsThatAnObjectWithKeysIsMissing) {
-  Begin().OnPage("", Page({"a"}, true));
-  EXPECT_TRUE(judge_.failed());
+TEST_F(CompleteListingTest, RejectsThatAnObjectWithKeysIsMissingAtTheEnd) {
+  EXPECT_FALSE(FindWrongListing({"a"}, Begin().Expected(), /*is_whole=*/false));
+  EXPECT_TRUE(FindWrongListing({"a"}, Begin().Expected(), /*is_whole=*/true));
 }
 
-TEST_F(CompleteListingTest, RejectsAnObjectOnTwoPages) {
-  CompleteListing listing = Begin();
-  listing.OnPage("", Page({"a"}, false));
-  EXPECT_FALSE(judge_.failed());
-  listing.OnPage("a", Page({"a", "b"}, true));
-  EXPECT_TRUE(judge_.failed());
+TEST_F(CompleteListingTest, RejectsARepeatedOrForeignObject) {
+  EXPECT_TRUE(FindWrongListing({"a", "a"}, Begin().Expected(), /*is_whole=*/false));
+  EXPECT_TRUE(FindWrongListing({"c"}, Begin().Expected(), /*is_whole=*/false));
 }
 
-TEST_F(CompleteListingTest, RejectsAWrongCount) {
-  Begin().CheckCount(3);
-  EXPECT_TRUE(judge_.failed());
+TEST_F(CompleteListingTest, RejectsAWrongCountAndAPageThatDoesNotAdvance) {
+  EXPECT_TRUE(Begin().FindWrongPage("", PageUptoA(3), /*is_stable=*/true));
+  EXPECT_TRUE(Begin().FindWrongPage("a", PageUptoA(2), /*is_stable=*/false));
 }
 
 }  // namespace

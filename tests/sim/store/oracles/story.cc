@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "core/base/check.h"
-#include "sim/store/clients/workload/client_pool.h"
+#include "sim/store/clients/client_pool.h"
 #include "tests/sim/store/world/scripted_world.h"
 
 namespace paxosstore::sim {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/store/clients/workload/client_pool.h"
+#include "sim/store/clients/client_pool.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/scripted_world.h"
 
