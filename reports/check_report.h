@@ -52,6 +52,13 @@ std::string Explanation(const sim::Evidence& evidence);
 // With more keys than this, linearizable keys are counted but not listed.
 inline constexpr size_t kListedKeysMax = 20;
 
+// One key: a line with the verdict; for a violation also the reason and a drawing. Nothing for a
+// linearizable key if it is the only one, or one of many (kListedKeysMax).
+std::string CheckedKeyText(const CheckedKey& key, size_t keys);
+
+// The last line: verdict and totals.
+std::string CheckSummary(const CheckReport& report);
+
 }  // namespace paxosstore::reports
 
 #endif  // PAXOSSTORE_REPORTS_CHECK_REPORT_H_

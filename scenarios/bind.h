@@ -35,12 +35,7 @@ void BindFailure(const Io& io, FailureFile* failing);
 template <typename Io>
 void BindLinks(const Io& io, sim::LinkOptions* link);
 template <typename Io>
-void BindStorageLimits(const Io& io, sim::WorldOptions* world);
-template <typename Io>
 void BindFaults(const Io& io, uint32_t nodes, sim::FaultSpec* spec);
-// Binds the fields `level` and `node`.
-template <typename Io>
-void BindLevel(const Io& io, sim::Scenario* scenario);
 template <typename Io>
 void BindEvent(const Io& io, uint32_t nodes, sim::Fault* fault);
 template <typename Io>

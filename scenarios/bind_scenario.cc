@@ -289,6 +289,105 @@ void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
   }
 }
 
+template <typename Io>
+void BindWholeNode(const Io& io, sim::NodeOptions* node) {
+  io.Number("threads", 1, 16, &node->threads);
+  io.Flag("host_names", &node->host_names);
+  io.Flag("secret", &node->has_secret);
+  for (const auto& [field, mode] :
+       {std::pair("tls_clients", &node->server.tls), std::pair("tls_peers", &node->peer_tls)}) {
+    if (Io::kReads || *mode != "off") io.Word(field, {"off", "optional", "required"}, mode);
+  }
+  io.Size("socket_buffer", 256, 16 << 20, &node->socket_buffer_bytes);
+  sim::ServerSettings* const server = &node->server;
+  io.Text("password", &server->password);
+  io.Flag("forward", &server->forward);
+  io.Flag("fan_out", &server->fan_out);
+  if (Io::kReads || server->single_objects) io.Flag("single_objects", &server->single_objects);
+  if (Io::kReads || server->output_max > 0)
+    io.Size("output_max", 1 << 20, 1 << 30, &server->output_max);
+  for (const auto& [field, limit] : {std::pair("pipeline_max", &server->pipeline_max),
+                                     std::pair("in_flight_max", &server->in_flight_max),
+                                     std::pair("clients_max", &server->clients_max)}) {
+    if (Io::kReads || *limit > 0) io.Number(field, 1, 1'000'000, limit);
+  }
+  for (const auto& [field, limit] : {std::pair("idle_timeout", &server->idle_timeout),
+                                     std::pair("drain_max", &server->drain_max)}) {
+    if (Io::kReads || limit->ns > 0) io.Time(field, Seconds(1), Seconds(3600), limit);
+  }
+}
+
+template <typename Io>
+void BindLevel(const Io& io, sim::Scenario* scenario) {
+  std::string level = scenario->level == sim::Level::kNodes ? "nodes" : "shards";
+  io.Word("level", {"shards", "nodes"}, &level);
+  scenario->level = level == "nodes" ? sim::Level::kNodes : sim::Level::kShards;
+  io.Sub("node", true, [&](const Io& sub) { BindWholeNode(sub, &scenario->node); });
+  if constexpr (Io::kReads)
+    io.Check(level == "nodes" || !io.Has("node"), "node", "needs level: \"nodes\"");
+}
+
+constexpr uint64_t kLimitBytesMax = uint64_t{1} << 30;
+constexpr uint64_t kLimitCountMax = 1'000'000;
+
+// A timer of zero would keep an engine on a full disk busy without letting time pass.
+template <typename Io>
+void BindPositiveTime(const Io& io, const char* field, Duration* time) {
+  io.Time(field, Milliseconds(1), Seconds(60), time);
+}
+
+template <typename Io>
+void BindBitcaskLimits(const Io& io, storage::BitcaskOptions* bitcask) {
+  io.Size("flush_size", 1, kLimitBytesMax, &bitcask->flush_bytes);
+  BindPositiveTime(io, "flush_after", &bitcask->flush_after);
+  BindPositiveTime(io, "retry_after", &bitcask->retry_after);
+  io.Number("free_files", 0, kLimitCountMax, &bitcask->free_files);
+}
+
+template <typename Io>
+void BindLsmLimits(const Io& io, storage::LsmOptions* lsm) {
+  io.Size("block_size", 1, kLimitBytesMax, &lsm->block_bytes);
+  io.Number("restart_interval", 1, kLimitCountMax, &lsm->restart_interval);
+  io.Number("filter_bits_per_key", 0, 64, &lsm->filter_bits_per_key);
+  io.Size("table_size", 1, kLimitBytesMax, &lsm->table_bytes);
+  io.Number("level0_tables", 1, kLimitCountMax, &lsm->level0_tables);
+  io.Size("level1_size", 1, kLimitBytesMax, &lsm->level1_bytes);
+  io.Size("step_size", 1, kLimitBytesMax, &lsm->step_bytes);
+  io.Number("open_tables", 1, kLimitCountMax, &lsm->open_tables);
+  io.Number("changes_kept", 0, kLimitCountMax, &lsm->changes_kept);
+  io.Number("range_deletes_max", 0, kLimitCountMax, &lsm->range_deletes_max);
+  io.Size("manifest_size", 1, kLimitBytesMax, &lsm->manifest_bytes);
+  BindPositiveTime(io, "retry_after", &lsm->retry_after);
+}
+
+template <typename Io>
+void BindMainDeltaLimits(const Io& io, storage::MainDeltaOptions* main_delta) {
+  io.Size("flush_size", 1, kLimitBytesMax, &main_delta->flush_bytes);
+  BindPositiveTime(io, "flush_after", &main_delta->flush_after);
+  BindPositiveTime(io, "retry_after", &main_delta->retry_after);
+  io.Size("log_file_size", 256, kLimitBytesMax, &main_delta->log_file_bytes);
+  io.Size("log_min", 1, kLimitBytesMax, &main_delta->log_bytes_min);
+  io.Size("block_size", 1, kLimitBytesMax, &main_delta->block_bytes);
+  io.Size("run_size", 1, kLimitBytesMax, &main_delta->run_bytes);
+  io.Size("main_file_size", 256, kLimitBytesMax, &main_delta->main_file_bytes);
+  io.Size("delta_min", 1, kLimitBytesMax, &main_delta->delta_bytes_min);
+  io.Number("delta_percent_max", 1, 100, &main_delta->delta_percent_max);
+  io.Size("delta_max", 1, kLimitBytesMax, &main_delta->delta_bytes_max);
+  io.Size("step_size", 1, kLimitBytesMax, &main_delta->step_bytes);
+  io.Size("carry_max", 0, kLimitBytesMax, &main_delta->carry_bytes_max);
+  io.Size("history_max", 0, kLimitBytesMax, &main_delta->history_bytes_max);
+}
+
+template <typename Io>
+void BindStorageLimits(const Io& io, sim::WorldOptions* world) {
+  io.Time("seal_after", &world->store.seal_after);
+  io.Flag("hints", &world->store.hints);
+  storage::EngineOptions& engines = world->engines;
+  io.Sub("bitcask", true, [&](const Io& sub) { BindBitcaskLimits(sub, &engines.bitcask); });
+  io.Sub("lsm", true, [&](const Io& sub) { BindLsmLimits(sub, &engines.lsm); });
+  io.Sub("main_delta", true, [&](const Io& sub) { BindMainDeltaLimits(sub, &engines.main_delta); });
+}
+
 }  // namespace
 
 template <typename Io>

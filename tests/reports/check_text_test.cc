@@ -1,7 +1,7 @@
-#include "reports/check_text.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include "reports/check_report.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -1,3 +1,3 @@
 paxosstore_library(sim_explore
-  SOURCES explorer.cc schedule.cc schedule_recorder.cc small_collector.cc small_replica.cc state_space.cc state_space_text.cc
+  SOURCES explorer.cc schedule.cc small_collector.cc small_replica.cc state_space.cc
   LINK sim_oracles core_replica absl::flat_hash_map absl::flat_hash_set absl::function_ref)

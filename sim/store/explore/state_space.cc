@@ -1,16 +1,48 @@
 #include "sim/store/explore/state_space.h"
 
 #include <algorithm>
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <string>
 #include <variant>
+#include <vector>
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "sim/lib/kernel/check_guard.h"
-#include "sim/store/explore/bits.h"
 #include "sim/store/explore/small_collector.h"
 
 namespace paxosstore::sim {
 namespace {
+
+using Bits = std::vector<uint64_t>;
+
+void Insert(uint32_t number, Bits* bits) {
+  if (number / 64 >= bits->size()) bits->resize(number / 64 + 1);
+  (*bits)[number / 64] |= uint64_t{1} << number % 64;
+}
+
+// Returns true if `some` is a subset of `all`.
+bool IsWithin(const Bits& some, const Bits& all) {
+  if (some.size() > all.size()) return false;
+  for (size_t i = 0; i < some.size(); ++i) {
+    if ((some[i] & ~all[i]) != 0) return false;
+  }
+  return true;
+}
+
+// Calls `visit` for each number that is in `bits` but not in `but`, in ascending order. `visit` may
+// change `but`.
+template <typename Visit>
+void ForEachIn(const Bits& bits, const Bits& but, Visit visit) {
+  for (size_t i = 0; i < bits.size(); ++i) {
+    uint64_t rest = i < but.size() ? bits[i] & ~but[i] : bits[i];
+    for (; rest != 0; rest &= rest - 1) {
+      visit(static_cast<uint32_t>(i * 64 + static_cast<size_t>(std::countr_zero(rest))));
+    }
+  }
+}
 
 void Append(const EntryTrack& entry, size_t nodes, StateWords* words) {
   words->Add(uint64_t{entry.chosen} | uint64_t{entry.content_seen} << 1 |
@@ -492,6 +524,49 @@ uint32_t StateSpace::RepliesIn(uint32_t messages) {
     if (std::holds_alternative<ReadReply>(message(number).message.body)) Insert(number, &replies);
   });
   return sets_.Number(replies, replies);
+}
+
+// Converts moves to text. A stored schedule consists of these texts.
+
+std::string StateSpace::TextOf(const SentMessage& sent) const {
+  return "n" + std::to_string(sent.to + 1) + " hears from n" + std::to_string(sent.from + 1) +
+         ": " + ToString(sent.message);
+}
+
+std::string StateSpace::Text(const Move& move) const {
+  const std::string who = "n" + std::to_string(move.replica + 1);
+  switch (move.kind) {
+    case Move::Kind::kAsk:
+      return who + " is asked";
+    case Move::Kind::kDeliver:
+      return TextOf(messages_.items[move.which]);
+    case Move::Kind::kSync:
+      return who + " syncs";
+    case Move::Kind::kMark:
+      return who + " writes that its newest entry is chosen";
+    case Move::Kind::kAlarm:
+      return who + " loses patience";
+    case Move::Kind::kCrash:
+      return who + " loses power" +
+             (move.which == 0 ? "" : ", keeps " + std::to_string(move.which) + " unsynced");
+    case Move::Kind::kLoseDisk:
+      return who + " loses its disk";
+    case Move::Kind::kPutAside:
+      return who + " puts aside what n" + std::to_string(move.which + 1) + " said";
+    case Move::Kind::kRecover:
+      return who + " asks what it has voted on";
+    case Move::Kind::kRegroup:
+      return who + " counts by the next members";
+    case Move::Kind::kTakeOver:
+      return who + " begins to take over";
+    case Move::Kind::kRemove:
+      return who + " removes the object";
+    case Move::Kind::kSkip:
+      return who + " proposes a skip value";
+    case Move::Kind::kCollect:
+      return who + " removes the tombstone";
+  }
+  return who;
 }
 
 }  // namespace paxosstore::sim

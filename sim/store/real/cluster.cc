@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "sim/store/real/outcome.h"
+#include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
 

@@ -4,8 +4,7 @@
 #include <thread>
 #include <utility>
 
-#include "sim/store/real/outcome.h"
-#include "sim/store/real/words.h"
+#include "sim/store/real/node_connection.h"
 
 namespace paxosstore::paxsim::real {
 namespace {

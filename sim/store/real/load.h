@@ -52,7 +52,7 @@ class Load {
 // Starts the clients of PaxosStore nodes. They are the simulator's RESP clients (sim/store/clients)
 // on one real event loop.
 std::unique_ptr<Load> StartRespLoad(const Load::Context& context);
-// Starts the clients of another system (real_client.h), each on a thread of its own.
+// Starts the clients of another system, each on a thread of its own.
 std::unique_ptr<Load> StartPlainLoad(const Load::Context& context);
 
 }  // namespace paxosstore::paxsim::real

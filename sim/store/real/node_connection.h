@@ -7,8 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "core/model/command.h"
+#include "core/model/command_table.h"
 #include "core/model/reply.h"
 #include "core/runtime/time.h"
+#include "sim/store/model/history/history.h"
 
 namespace paxosstore::paxsim::real {
 
@@ -48,6 +51,24 @@ std::unique_ptr<NodeConnection> MakeEtcdConnection(const Address& address);
 inline std::unique_ptr<NodeConnection> MakeConnection(const Address& address) {
   return address.protocol == Protocol::kEtcd ? MakeEtcdConnection(address)
                                              : MakeRespConnection(address);
+}
+
+// Returns whether the command was executed (even with an error such as WRONGTYPE), was certainly
+// not executed, or has an unknown outcome. Recognizes the error prefixes of our nodes
+// (net/server/outcome.h) and of Redis.
+sim::Fate FateOf(const model::Reply& reply);
+
+inline std::vector<std::string> WordsOf(const model::Command& command) {
+  std::vector<std::string> words{std::string(command.spec->name)};
+  words.insert(words.end(), command.args.begin(), command.args.end());
+  return words;
+}
+
+// Returns the command as human-readable text, such as "get k0".
+inline std::string Text(const model::Command& command) {
+  std::string text(command.spec->name);
+  for (const std::string& arg : command.args) text += " " + arg;
+  return text;
 }
 
 }  // namespace paxosstore::paxsim::real

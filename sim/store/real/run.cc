@@ -14,7 +14,7 @@
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/load.h"
-#include "sim/store/real/preparation.h"
+#include "sim/store/real/testbed.h"
 #include "sim/store/real/verdict.h"
 #include "sim/store/run/run.h"
 #include "sim/store/shards/operator.h"

@@ -8,9 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "absl/status/statusor.h"
 #include "sim/store/real/injector.h"
 #include "sim/store/real/machines.h"
+#include "sim/store/real/run.h"
 #include "sim/store/real/vitals.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::paxsim::real {
 
@@ -60,6 +63,12 @@ class Testbed {
   std::vector<Vitals> vitals_;  // the peak resource usage of each node, indexed by node id - 1
   Instant looked_at_;
 };
+
+// Sets up the network, directories and fault plan for running `scenario` with real nodes, without
+// starting them. Prints the parts of the scenario that are skipped or differ from the simulator.
+// REQUIRES: this process has only one thread.
+absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& scenario,
+                                                        uint64_t seed, const RealOptions& options);
 
 }  // namespace paxosstore::paxsim::real
 

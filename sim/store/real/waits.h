@@ -3,12 +3,25 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
 
+#include <cstdint>
 #include <vector>
 
 #include "sim/lib/campaign/wait_row.h"
-#include "sim/store/real/applied_faults.h"
+#include "sim/lib/faults/fault.h"
 
 namespace paxosstore::paxsim::real {
+
+struct AppliedFault {
+  sim::FaultKind kind;
+  uint32_t nodes;  // the affected nodes; bit i is node i+1
+  Instant begin;
+  Instant end;
+};
+
+// Returns each fault of the executed plan `done` with its duration. A fault lasts until the later
+// step that ends it, such as the restart after a kill, or else until `end`. Steps that only end
+// other faults are omitted. `nodes` is the size of the cluster.
+std::vector<AppliedFault> AppliedFaultsOf(const sim::FaultPlan& done, uint32_t nodes, Instant end);
 
 using sim::WaitRow;
 

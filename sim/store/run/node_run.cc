@@ -4,7 +4,7 @@
 
 #include "core/base/check.h"
 #include "sim/store/clients/resp_clients.h"
-#include "sim/store/nodes/operator/node_control.h"
+#include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/procedures.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/faults/store_injector.h"

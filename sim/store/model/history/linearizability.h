@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/lib/check/evidence.h"
 #include "sim/lib/check/search.h"
 #include "sim/store/model/history/history.h"
 
@@ -46,6 +47,11 @@ std::optional<std::string> FindViolation(const std::vector<Operation>& operation
 // Searches for a linearization of `operations` without using versions or the log. `budget` limits
 // the number of search states that are checked.
 SearchResult SearchHistory(const std::vector<Operation>& operations, uint64_t budget);
+
+// Returns a few operations that show why a history is not linearizable. `operations` are those of
+// one object, sorted by start. The result is empty if they are linearizable, or if the search
+// `budget` (search.h) runs out.
+Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget);
 
 }  // namespace paxosstore::sim
 

@@ -14,11 +14,18 @@
 #include <vector>
 
 #include "core/model/reply.h"
-#include "sim/store/model/reference/matching.h"
 #include "sim/store/model/reference/state.h"
 #include "sim/store/model/reference/time_bounds.h"
 
 namespace paxosstore::sim::reference {
+
+// How a reply has reached the client.
+enum class Transport : uint8_t {
+  kDirect,
+  // The reply was encoded as RESP3 and parsed by net/resp/reply_parser.h, which distinguishes fewer
+  // kinds of replies than the model does.
+  kResp3,
+};
 
 struct CommandView {
   std::string_view name;  // the command's name, in lower case
@@ -70,6 +77,11 @@ bool UsesTime(const CommandView& command);
 // Returns true if the command may be nondeterministic, like SPOP or a command that sets an expiry,
 // so that several states are possible afterwards.
 bool MayBranch(const CommandView& command);
+
+// Returns true if the client's reply `seen` equals the model's reply `expected`, apart from
+// unspecified details: the order of a set or map, the number of digits of a score, and the position
+// in a script that an error names.
+bool Matches(const model::Reply& expected, const model::Reply& seen, Transport transport);
 
 }  // namespace paxosstore::sim::reference
 

@@ -1,5 +1,6 @@
 #include "sim/store/nodes/mistakes/machine_files.h"
 
+#include <sstream>
 #include <utility>
 
 #include "sim/store/nodes/node_cluster.h"
@@ -8,6 +9,13 @@ namespace paxosstore::sim {
 namespace {
 
 std::string ShardPrefix(uint32_t shard) { return "shard-" + std::to_string(shard) + "/"; }
+
+// Returns the position of the first character of the node's host, or npos.
+size_t FindHost(const std::string& text, NodeId node) {
+  const std::string before = "nodes { id: " + ToString(node) + " host: \"";
+  const size_t at = text.find(before);
+  return at == text.npos ? at : at + before.size();
+}
 
 }  // namespace
 
@@ -60,6 +68,27 @@ std::optional<std::string> FindChangedFile(const FileTree& before, const FileTre
     }
   }
   return std::nullopt;
+}
+
+std::string WithConfigField(const std::string& text, const std::string& name,
+                            const std::string& value) {
+  std::string edited;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with(name + ":")) edited += line + "\n";
+  }
+  return edited + name + ": " + value + "\n";
+}
+
+std::string HostInConfig(const std::string& text, NodeId node) {
+  const size_t at = FindHost(text, node);
+  return at == text.npos ? "" : text.substr(at, text.find('"', at) - at);
+}
+
+std::string WithConfigHost(std::string text, NodeId node, const std::string& host) {
+  const size_t at = FindHost(text, node);
+  if (at != text.npos) text.replace(at, text.find('"', at) - at, host);
+  return text;
 }
 
 }  // namespace paxosstore::sim

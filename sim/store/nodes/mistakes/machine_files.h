@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/ids.h"
 #include "sim/lib/system/computer.h"
 
 namespace paxosstore::sim {
@@ -32,6 +33,16 @@ struct MachineFiles {
 // Returns the path of a file that is not the same in both trees, or nullopt. Lock files do not
 // count, because a process writes its id into one before it looks at the directory.
 std::optional<std::string> FindChangedFile(const FileTree& before, const FileTree& after);
+
+// Returns `text` with the line "name: value" in place of the one that sets the field `name`, if
+// any.
+std::string WithConfigField(const std::string& text, const std::string& name,
+                            const std::string& value);
+
+// Returns the host of `node` in `text`, or an empty string if `text` does not list the node.
+std::string HostInConfig(const std::string& text, NodeId node);
+// Returns `text` with `host` as the host of `node`, or unchanged if it does not list the node.
+std::string WithConfigHost(std::string text, NodeId node, const std::string& host);
 
 }  // namespace paxosstore::sim
 

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "absl/strings/numbers.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 

@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "sim/store/nodes/mistakes/cases.h"
-#include "sim/store/nodes/mistakes/config_edits.h"
+#include "sim/store/nodes/mistakes/machine_files.h"
 #include "sim/store/nodes/operator/cluster_changes.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
 namespace paxosstore::sim {

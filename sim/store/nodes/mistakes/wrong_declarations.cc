@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/store/nodes/mistakes/cases.h"
-#include "sim/store/nodes/mistakes/config_edits.h"
+#include "sim/store/nodes/mistakes/machine_files.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 

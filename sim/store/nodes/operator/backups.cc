@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
 namespace paxosstore::sim {

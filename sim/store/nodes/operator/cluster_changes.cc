@@ -12,7 +12,6 @@
 #include "absl/strings/str_join.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/machine_setup.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/restarts.h"
 #include "sim/store/nodes/operator/slot_holders.h"

@@ -10,7 +10,6 @@
 #include "absl/strings/str_join.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/key_space.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/slot_holders.h"
 

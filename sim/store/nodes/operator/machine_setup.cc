@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "sim/store/nodes/operator/key_batch.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/restarts.h"
 

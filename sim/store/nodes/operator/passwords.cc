@@ -6,7 +6,6 @@
 #include "absl/strings/str_replace.h"
 #include "sim/store/clients/oracle_names.h"
 #include "sim/store/nodes/operator/key_batch.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
 namespace paxosstore::sim {

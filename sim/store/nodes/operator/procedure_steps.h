@@ -69,6 +69,34 @@ Computer::Command DisableNode(NodeCluster& cluster, NodeId node);
 // Gives the command back, and starts it.
 void EnableNode(OperatorDesk& desk, NodeId node, Computer::Command command);
 
+// Returns the path that the file `name` of an Invocation has for paxosctl.
+std::string WorkPath(const std::string& name);
+
+// The files in a node's kConfigDirectory, in the form that paxosctl accepts. Simulated nodes run
+// with sizes and times that are too small for production, and only paxosstored has --any-size.
+struct ToolFiles {
+  FileTree files;  // the secret, and the configuration without the settings of shards
+  // The shard settings that were removed from the configuration file, because paxosctl refuses
+  // them.
+  std::string settings;
+};
+ToolFiles ToolFilesOf(NodeCluster& cluster, NodeId node);
+
+// Returns a random settled member, one that serves if there is any. REQUIRES: there is a settled
+// member.
+NodeId DrawMember(OperatorDesk& desk);
+
+// Runs `paxosctl health` with the configuration file of a random settled member.
+OperatorDesk::Outcome RunHealth(OperatorDesk& desk);
+// Repeats `paxosctl health` until it exits with 0. Returns false if `timeout` expires first.
+bool AwaitHealthy(OperatorDesk& desk, Duration timeout);
+
+// Sends SIGTERM to the node, and blocks until its process has ended. The end of a fault may start
+// the node again at any time.
+void StopNode(OperatorDesk& desk, NodeId node);
+// Starts the node's command unless it runs, and does not wait until it serves.
+void StartNode(OperatorDesk& desk, NodeId node);
+
 }  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_NODES_OPERATOR_PROCEDURE_STEPS_H_

@@ -12,7 +12,6 @@
 #include "sim/store/nodes/operator/data_folders.h"
 #include "sim/store/nodes/operator/full_disk.h"
 #include "sim/store/nodes/operator/machine_setup.h"
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/passwords.h"
 #include "sim/store/nodes/operator/procedure_steps.h"

@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/store/nodes/operator/node_control.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/restarts.h"
 

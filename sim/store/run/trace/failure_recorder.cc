@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "absl/strings/ascii.h"
-#include "sim/store/model/history/history_evidence.h"
+#include "sim/store/model/history/linearizability.h"
 #include "sim/store/oracles/chosen_agreement.h"
 #include "sim/store/oracles/chosen_kept.h"
 #include "sim/store/oracles/durable_before_visible.h"

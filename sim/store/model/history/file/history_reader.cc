@@ -1,22 +1,174 @@
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <limits>
 #include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
 #include "core/base/status_macros.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "sim/store/model/history/file/bytes_json.h"
 #include "sim/store/model/history/file/history_file.h"
-#include "sim/store/model/history/file/json_field_reader.h"
-#include "sim/store/model/history/file/json_line.h"
 #include "sim/store/model/history/file/reply_json.h"
 
 namespace paxosstore::sim {
 namespace {
+
+// Parses `line` as exactly one JSON value, without duplicate names or very deep nesting. An error
+// message begins with `place` ("FILE:LINE"), followed by the column if it is known.
+absl::StatusOr<nlohmann::json> ParseJsonLine(std::string_view line, const std::string& place);
+
+using Json = nlohmann::json;
+
+// A first pass that detects what the parsed tree would hide: for a repeated name, the library keeps
+// only the last value.
+class Watcher : public nlohmann::json_sax<Json> {
+ public:
+  bool null() override { return true; }
+  bool boolean(bool) override { return true; }
+  bool number_integer(number_integer_t) override { return true; }
+  bool number_unsigned(number_unsigned_t) override { return true; }
+  bool number_float(number_float_t, const string_t&) override { return true; }
+  bool string(string_t&) override { return true; }
+  bool binary(binary_t&) override { return true; }
+  bool start_object(size_t) override { return Open(); }
+  bool end_object() override { return Close(); }
+  bool start_array(size_t) override { return Open(); }
+  bool end_array() override { return Close(); }
+  bool key(string_t& name) override {
+    if (names_.back().insert(name).second) return true;
+    what_ = ": " + name + ": appears twice";
+    return false;
+  }
+  bool parse_error(size_t position, const std::string&, const Json::exception&) override {
+    what_ = ":" + std::to_string(position) + ": not JSON here";
+    return false;
+  }
+
+  const std::string& what() const { return what_; }
+
+ private:
+  static constexpr size_t kDepthMax = 64;
+
+  bool Open() {
+    names_.emplace_back();
+    if (names_.size() > kDepthMax) what_ = ": nested too deep";
+    return what_.empty();
+  }
+  bool Close() {
+    names_.pop_back();
+    return true;
+  }
+
+  std::vector<std::set<std::string>> names_;  // the names seen in each open value
+  std::string what_;
+};
+
+absl::StatusOr<Json> ParseJsonLine(std::string_view line, const std::string& place) {
+  // The library treats a NUL as the end of the input, and skips a byte order mark.
+  const size_t nul = line.find('\0');
+  if (nul != std::string_view::npos || line.substr(0, 3) == "\xef\xbb\xbf") {
+    const size_t column = nul != std::string_view::npos ? nul + 1 : 1;
+    return absl::InvalidArgumentError(place + ":" + std::to_string(column) + ": not JSON here");
+  }
+  Watcher watcher;
+  if (!Json::sax_parse(line, &watcher)) return absl::InvalidArgumentError(place + watcher.what());
+  return Json::parse(line, nullptr, /*allow_exceptions=*/false);
+}
+
+// Reads the fields of one JSON object by name, and remembers the first error. After an error every
+// value is empty, so the caller needs to check only once, at the end.
+class JsonFieldReader {
+ public:
+  // Creates a reader for the JSON object `line`, which must outlive it. `place` is the "FILE:LINE"
+  // prefix for error messages.
+  JsonFieldReader(const nlohmann::json& line, std::string place);
+
+  // Returns the field `name` and marks it as read. If the field is missing, records an error and
+  // returns a JSON null.
+  const nlohmann::json& Take(const std::string& name);
+  // Returns true if the object has the field `name`. Use it for optional fields.
+  bool Has(const std::string& name) const;
+  uint64_t Number(const std::string& name);
+  std::optional<uint64_t> NumberOrNull(const std::string& name);
+  std::string Bytes(const std::string& name);
+
+  // Records the error "FILE:LINE: NAME: WHAT" for the field `name`, unless there is an earlier
+  // error.
+  void Fail(std::string_view name, std::string_view what);
+  bool failed() const { return !status_.ok(); }
+  // Returns the first recorded error. If there is none, returns an error for a field that was never
+  // read, or else OK.
+  absl::Status Finish();
+
+ private:
+  const nlohmann::json& line_;
+  const std::string place_;
+  std::set<std::string> taken_;
+  absl::Status status_;
+};
+
+JsonFieldReader::JsonFieldReader(const nlohmann::json& line, std::string place)
+    : line_(line), place_(std::move(place)) {
+  if (!line_.is_object()) {
+    status_ = absl::InvalidArgumentError(place_ + ": expected an object: {\"NAME\": VALUE, ...}");
+  }
+}
+
+void JsonFieldReader::Fail(std::string_view name, std::string_view what) {
+  if (failed()) return;
+  status_ =
+      absl::InvalidArgumentError(place_ + ": " + std::string(name) + ": " + std::string(what));
+}
+
+const nlohmann::json& JsonFieldReader::Take(const std::string& name) {
+  static const nlohmann::json kNull;
+  taken_.insert(name);
+  if (failed()) return kNull;
+  const auto at = line_.find(name);
+  if (at != line_.end()) return *at;
+  Fail(name, "is missing");
+  return kNull;
+}
+
+bool JsonFieldReader::Has(const std::string& name) const { return line_.contains(name); }
+
+uint64_t JsonFieldReader::Number(const std::string& name) {
+  const nlohmann::json& value = Take(name);
+  if (value.is_number_unsigned()) return value.get<uint64_t>();
+  Fail(name, "expected an integer from 0 to 2^64 - 1");
+  return 0;
+}
+
+std::optional<uint64_t> JsonFieldReader::NumberOrNull(const std::string& name) {
+  if (Take(name).is_null()) return std::nullopt;
+  return Number(name);
+}
+
+std::string JsonFieldReader::Bytes(const std::string& name) {
+  std::optional<std::string> bytes = BytesFromJson(Take(name));
+  if (bytes.has_value()) return *std::move(bytes);
+  Fail(name, "expected a string, or {\"hex\": \"00ff\"} for bytes that are not UTF-8");
+  return "";
+}
+
+absl::Status JsonFieldReader::Finish() {
+  for (auto at = line_.begin(); !failed() && at != line_.end(); ++at) {
+    if (taken_.count(at.key()) == 0) Fail(at.key(), "no such field in this version of the format");
+  }
+  return status_;
+}
 
 using Json = nlohmann::json;
 

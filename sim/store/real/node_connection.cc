@@ -1,4 +1,4 @@
-#include "sim/store/real/outcome.h"
+#include "sim/store/real/node_connection.h"
 
 #include <string_view>
 
