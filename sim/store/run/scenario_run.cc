@@ -6,6 +6,7 @@
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/model/history/linearizability.h"
 #include "sim/store/run/code_points.h"
+#include "sim/store/run/fault_plan.h"
 #include "sim/store/run/store_purposes.h"
 
 namespace paxosstore::sim {
@@ -70,7 +71,7 @@ WorldOptions WorldOptionsOf(const Scenario& scenario, const RunOptions& options)
           options_};
 }
 
-void ScenarioRun::Attach(::paxsim::Sim* sim, Injector* injector, Recorder* recorder,
+void ScenarioRun::Attach(::paxsim::Sim* sim, StoreInjector* injector, Recorder* recorder,
                          History* history) {
   sim_ = sim;
   injector_ = injector;
@@ -162,6 +163,8 @@ void ScenarioRun::AddConditions(const Scenario& given, RunReport* report) {
     if (fired || sim_->finished()) conditions[text] = fired;
   }
   if (!sim_->finished()) return;
+  const Duration fault_time = report->plan.fault_time.value_or(scenario_.fault_time);
+  conditions.merge(FaultConditions(given, fault_time, *injector_));
   if (lua_.has_value()) conditions.merge(std::map(lua_->conditions()));
   if (const auto expected = ExpectationsIn(scenario_.workload.script); expected > 0) {
     conditions["all operations with `expect` begin before the clients stop"] =

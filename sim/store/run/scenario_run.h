@@ -11,6 +11,7 @@
 #include "sim/lib/test/sim.h"
 #include "sim/store/clients/workload/client_cuts.h"
 #include "sim/store/clients/workload/lua_clients.h"
+#include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/run.h"
 
 namespace paxosstore::sim {
@@ -28,7 +29,7 @@ class ScenarioRun : public ::paxsim::Sim::Workload {
   ::paxsim::SimSetup Setup() const;
   // Gives `sim` its clients, its faults and its recorder, which may be null. The constructor of a
   // subclass must call this.
-  void Attach(::paxsim::Sim* sim, Injector* injector, Recorder* recorder, History* history);
+  void Attach(::paxsim::Sim* sim, StoreInjector* injector, Recorder* recorder, History* history);
 
   // Adds the phases and checks that follow when the clients have stopped.
   virtual void AddPhases() = 0;
@@ -62,7 +63,7 @@ class ScenarioRun : public ::paxsim::Sim::Workload {
 
   std::optional<LuaClients> lua_;
   ::paxsim::Sim* sim_ = nullptr;
-  Injector* injector_ = nullptr;
+  StoreInjector* injector_ = nullptr;
   History* history_ = nullptr;
 };
 
