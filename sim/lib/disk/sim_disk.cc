@@ -268,6 +268,8 @@ class SimDisk::OpenFile : public File {
     disk_->model_->counters_.bytes_written += bytes.size();
     ReportOperation(disk_->model_->on_operation_, "writes ", bytes.size(), " bytes at ", offset,
                     " of ", file_->name());
+    disk_->model_->Hash(file_->name());
+    disk_->model_->Hash(bytes, offset);
     if (!bytes.empty()) file_->Write(offset, bytes);
     if (!bytes.empty() && grows > lacks) Journal(Ext4Journal::Change::kAppend);
     return lacks == 0 ? absl::OkStatus() : disk_->model_->CheckNotFull(file_->name());
@@ -319,6 +321,7 @@ class SimDisk::OpenFile : public File {
     if (size == file_->size()) return absl::OkStatus();
     ReportOperation(disk_->model_->on_operation_, "resizes ", file_->name(), " from ",
                     file_->size(), " to ", size, " bytes");
+    disk_->model_->Hash(file_->name(), size);
     file_->Truncate(size);
     Journal(Ext4Journal::Change::kTruncation);
     emptied_ = emptied_ || (size == 0 && disk_->model_->is_ext4());
@@ -400,6 +403,7 @@ absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenM
     if (mode == OpenMode::kExisting) return NotFound(name);
     RETURN_IF_ERROR(model_->CheckNotFull(name));
     ReportOperation(model_->on_operation_, "creates ", name);
+    model_->Hash(name);
     file = model_->directory_.Create(name);
     model_->Journal(Ext4Journal::Change::kName, file);
   } else if (mode == OpenMode::kCreate) {
@@ -418,6 +422,8 @@ absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
   if (model_->directory_.Find(to) != nullptr)
     model_->Journal(Ext4Journal::Change::kAllocation, file);
   ReportOperation(model_->on_operation_, "renames ", from, " to ", to);
+  model_->Hash(from);
+  model_->Hash(to);
   model_->directory_.Rename(from, to);
   model_->Journal(Ext4Journal::Change::kName, file);
   return absl::OkStatus();
@@ -432,6 +438,7 @@ absl::Status SimDisk::Remove(std::string_view name) {
     model_->directory_.CommitFolder(name, model_->directory_.next_operation());
   }
   ReportOperation(model_->on_operation_, "removes ", name);
+  model_->Hash(name);
   model_->directory_.Remove(name);
   model_->Journal(Ext4Journal::Change::kName, file);
   return absl::OkStatus();

@@ -324,6 +324,8 @@ class DiskModel {
   void set_on_operation(absl::AnyInvocable<void(std::string)> hook) {
     on_operation_ = std::move(hook);
   }
+  // Makes the disk pass the names and bytes that are written to DeterminismHash::MixContents.
+  void set_hash(DeterminismHash* hash) { hash_ = hash; }
   // Sets the observer that is notified when a file sync begins and ends; null removes it. The
   // observer must stay alive while it is set.
   void set_sync_observer(SyncObserver* observer) { sync_observer_ = observer; }
@@ -362,6 +364,9 @@ class DiskModel {
   absl::Status CheckNotFull(std::string_view file);
   uint64_t TakeRoom(uint64_t bytes);
   RandomStream Choose(Purpose purpose);
+  void Hash(std::string_view bytes, uint64_t offset = 0) {
+    if (hash_ != nullptr) hash_->MixContents(actor_, bytes, offset);
+  }
   void AtBoundary() {
     if (on_boundary_) on_boundary_();
   }
@@ -384,6 +389,7 @@ class DiskModel {
   absl::AnyInvocable<void()> on_read_;
   absl::AnyInvocable<void(std::string)> on_operation_;
   BoundaryHook on_boundary_;
+  DeterminismHash* hash_ = nullptr;
   SyncObserver* sync_observer_ = nullptr;
   SyncNumber syncs_asked_;
   MountId mount_{1};  // the current mount id; a SimDisk with an older id is invalid

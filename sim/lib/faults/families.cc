@@ -7,6 +7,21 @@
 #include "sim/lib/faults/planner.h"
 
 namespace paxosstore::sim {
+namespace {
+
+// Like EachSpell, but extends all events of a spell to the same random clients. The clients do not
+// change the faults between the nodes.
+auto EachLinkSpell(auto plan_spell, auto... arguments) {
+  return EachSpell([=](FamilyPlanner& family, const Spell& spell) {
+    const size_t first = family.plan.size();
+    plan_spell(family, spell, arguments...);
+    const uint64_t bits = SubSeed(static_cast<uint64_t>(spell.begin.ns), "clients");
+    for (Fault& fault : std::span(family.plan).subspan(first))
+      ExtendToClients(fault, family.frame.clients, bits);
+  });
+}
+
+}  // namespace
 
 FaultFamily Crashes(FaultRate rate) { return {"crashes", rate, EachSpell(PlanCrash)}; }
 
@@ -14,7 +29,9 @@ FaultFamily Pauses(FaultRate rate) {
   return {"pauses", rate, EachSpell(PlanStartAndEnd, faults::kPause, faults::kResume)};
 }
 
-FaultFamily Partitions(FaultRate rate) { return {"partitions", rate, EachSpell(PlanPartition)}; }
+FaultFamily Partitions(FaultRate rate) {
+  return {"partitions", rate, EachLinkSpell(PlanPartition)};
+}
 
 FaultFamily BadLinks(FaultRate rate) { return {"bad links", rate, EachSpell(PlanBadLinks)}; }
 
@@ -34,16 +51,18 @@ FaultFamily ZoneOutages(FaultRate rate) {
 
 FaultFamily Rings(FaultRate rate) { return {"rings", rate, EachSpell(PlanRing)}; }
 
-FaultFamily Flapping(FaultRate rate) { return {"flapping", rate, EachSpell(PlanFlapping)}; }
+FaultFamily Flapping(FaultRate rate) { return {"flapping", rate, EachLinkSpell(PlanFlapping)}; }
 
-FaultFamily SlowLinks(FaultRate rate) { return {"slow links", rate, EachSpell(PlanSlowLink)}; }
+FaultFamily SlowLinks(FaultRate rate) { return {"slow links", rate, EachLinkSpell(PlanSlowLink)}; }
 
-FaultFamily LowBandwidth(FaultRate rate) { return {"bandwidth", rate, EachSpell(PlanBandwidth)}; }
+FaultFamily LowBandwidth(FaultRate rate) {
+  return {"bandwidth", rate, EachLinkSpell(PlanBandwidth)};
+}
 
 FaultFamily Corruption(FaultRate rate) { return {"corruption", rate, EachSpell(PlanCorruption)}; }
 
 FaultFamily ConnectionResets(FaultRate rate) {
-  return {"connection resets", rate, EachSpell(PlanStart, faults::kResetConnections)};
+  return {"connection resets", rate, EachLinkSpell(PlanStart, faults::kResetConnections)};
 }
 
 FaultFamily ReadErrors(FaultRate rate) {
@@ -87,7 +106,7 @@ FaultFamily Wipes(FaultRate rate) { return {"wipes", rate, EachSpell(PlanWipe)};
 FaultFamily LostFiles(FaultRate rate) { return {"lost files", rate, EachSpell(PlanLostFile)}; }
 
 FaultFamily OneWayLinks(FaultRate rate) {
-  return {"one-way links", rate, EachSpell(PlanOneWayLink)};
+  return {"one-way links", rate, EachLinkSpell(PlanOneWayLink)};
 }
 
 FaultFamily SlowThreads(FaultRate rate) {

@@ -3,10 +3,10 @@
 namespace paxosstore::sim {
 namespace {
 
-std::string Nodes(uint32_t nodes) {
+std::string NamesOf(const char* prefix, uint64_t set) {
   std::string text;
-  for (uint32_t i = 0; nodes >> i != 0; ++i) {
-    if (nodes >> i & 1) text += " n" + std::to_string(i + 1);
+  for (uint32_t i = 0; set >> i != 0; ++i) {
+    if (set >> i & 1) text += prefix + std::to_string(i + 1);
   }
   return text;
 }
@@ -45,9 +45,32 @@ bool CanLast(FaultKind kind) {
          !EndsOf({.kind = kind, .nodes = 1}, {}).empty();
 }
 
+void ExtendToClients(Fault& fault, uint32_t count, uint64_t bits) {
+  const uint32_t all = count < 32 ? (1u << count) - 1 : ~0u;
+  switch (fault.kind) {
+    case faults::kPartition:
+    case faults::kBlockOneWay:
+      fault.other_clients = static_cast<uint32_t>(bits >> 32 & ~bits & all);
+      [[fallthrough]];
+    case faults::kIsolate:
+    case faults::kCutLink:
+    case faults::kRestoreLink:
+    case faults::kBlockLink:
+    case faults::kBadLink:
+    case faults::kSlowLink:
+    case faults::kBandwidth:
+    case faults::kResetConnections:
+      fault.clients = static_cast<uint32_t>(bits & all);
+  }
+}
+
 FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal) {
   const auto end = [&](FaultKind kind) {
-    return FaultPlan{{.kind = kind, .node = fault.node, .nodes = fault.nodes, .links = normal}};
+    return FaultPlan{{.kind = kind,
+                      .node = fault.node,
+                      .nodes = fault.nodes,
+                      .links = normal,
+                      .clients = fault.clients}};
   };
   if ((fault.kind.traits & FaultKind::kEndedByRestart) != 0) return end(faults::kRestart);
   switch (fault.kind) {
@@ -101,7 +124,9 @@ std::string ToString(const Condition& when) {
 std::string Describe(const Fault& fault) {
   std::string text(ToString(fault.kind));
   if (fault.node.value() != 0) text += " n" + ToString(fault.node);
-  text += Nodes(fault.nodes);
+  text += NamesOf(" n", fault.nodes) + NamesOf(" c", fault.clients);
+  if (fault.other_clients != 0)
+    text += " from the other nodes and" + NamesOf(" c", fault.other_clients);
   if (!fault.detail.empty()) text += " " + fault.detail;
   if (fault.length.ns != 0) text += " " + ToString(fault.length);
   if (fault.amount != 0) text += " " + std::to_string(fault.amount);

@@ -200,6 +200,11 @@ struct Fault {
   Condition when = {};
   // If this is not zero, the fault ends by itself after this duration. REQUIRES: CanLast(kind).
   Duration lasts = {};
+  // The clients whose links the fault also hits. Bit i stands for client i+1, and for every 32nd
+  // client after it. In a partition, `clients` are on the side of `nodes`, `other_clients` are on
+  // the other side, and the rest reach both. In a fault of one node's links, `clients` are further
+  // peers of that node.
+  uint32_t clients = 0, other_clients = 0;
 };
 using FaultPlan = std::vector<Fault>;
 
@@ -207,6 +212,9 @@ using FaultPlan = std::vector<Fault>;
 bool ConcernsOneNode(FaultKind kind);
 // Returns true if a fault of this kind can end by itself after the duration Fault::lasts.
 bool CanLast(FaultKind kind);
+// Extends `fault` to some of the first `count` clients, if its kind can hit the links of single
+// clients. The random `bits` select them; 0 selects none.
+void ExtendToClients(Fault& fault, uint32_t count, uint64_t bits);
 // Returns the events that end the fault, such as a restart after a crash; empty if there is no such
 // event. `normal` describes a link without faults.
 FaultPlan EndsOf(const Fault& fault, const LinkOptions& normal);

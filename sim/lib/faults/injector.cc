@@ -14,8 +14,7 @@ Injector::Injector(Simulation* simulation, FaultPlan plan)
     : simulation_(simulation),
       plan_(std::move(plan)),
       armed_(simulation->nodes().size() + 1),
-      waiting_(std::bind_front(&Injector::OnMet, this)),
-      times_met_(plan_.size()) {
+      waiting_(std::bind_front(&Injector::OnMet, this)) {
   simulation_->set_on_milestone([this](NodeId node, Milestone milestone) {
     OnMilestone({milestone, node});
   });
@@ -37,6 +36,22 @@ void Injector::ScheduleNext() {
   });
 }
 
+void Injector::Add(const Fault& fault) {
+  const Duration wait = fault.at - simulation_->now();
+  if (wait.ns <= 0 && !fault.when.on()) return Begin(fault);
+  const auto arm = [this, added = &added_.emplace_back(fault)] {
+    added->when.on() ? waiting_.Add(added) : OnMet(added, added->node);
+  };
+  if (healed_) return;
+  wait.ns > 0 ? Later(wait, arm) : arm();
+}
+
+std::vector<std::pair<Fault, bool>> Injector::Added() const {
+  std::vector<std::pair<Fault, bool>> added;
+  for (const Fault& fault : added_) added.emplace_back(fault, times_met_.contains(&fault));
+  return added;
+}
+
 void Injector::Later(Duration delay, absl::AnyInvocable<void()> work) {
   simulation_->queue().Schedule(simulation_->now() + delay, kWorld, EventKind::kFault,
                                 [this, work = std::move(work)]() mutable {
@@ -47,8 +62,7 @@ void Injector::Later(Duration delay, absl::AnyInvocable<void()> work) {
 // The fault cannot be injected inside the node's own event, so it is scheduled as a separate event,
 // even if it has no delay.
 void Injector::OnMet(const Fault* planned, NodeId node) {
-  const bool repeats =
-      ++times_met_[static_cast<size_t>(planned - plan_.data())] <= planned->when.repeats;
+  const bool repeats = ++times_met_[planned] <= planned->when.repeats;
   Later(planned->when.delay, [this, planned, node, repeats] {
     Fault fault = *planned;
     if (fault.node == NodeId() && ConcernsOneNode(fault.kind)) fault.node = node;
@@ -78,8 +92,8 @@ void Injector::Inject(const Fault& fault) {
 
 FaultPlan Injector::NeverFired() const {
   FaultPlan never;
-  for (size_t i = 0; i < plan_.size(); ++i) {
-    if (plan_[i].when.on() && times_met_[i] == 0) never.push_back(plan_[i]);
+  for (const Fault& fault : plan_) {
+    if (fault.when.on() && !times_met_.contains(&fault)) never.push_back(fault);
   }
   return never;
 }
@@ -179,31 +193,42 @@ bool Injector::ApplyToDisk(const Fault& fault) {
 
 bool Injector::ApplyToLinks(const Fault& fault) {
   const NodeId node = fault.node;
+  NetworkModel& network = simulation_->network();
+  const std::vector<NodeId> clients = ClientsIn(fault.clients);
+  std::vector<NodeId> peers = NodesOf(fault);
+  peers.insert(peers.end(), clients.begin(), clients.end());
   switch (fault.kind) {
+    case faults::kIsolate:
+      for (const NodeId client : clients) SetLinkCut(*simulation_, node, client, true);
+      return simulation_->Isolate(node), true;
     case faults::kRing:
       return MakeRing(*simulation_, static_cast<uint32_t>(fault.amount)), true;
     case faults::kCutLink:
     case faults::kRestoreLink:
-      for (const NodeId other : NodesOf(fault)) {
+      for (const NodeId other : peers) {
         SetLinkCut(*simulation_, node, other, fault.kind == faults::kCutLink);
       }
       return true;
     case faults::kBlockLink:
-      for (const NodeId other : NodesOf(fault)) simulation_->BlockOneWay(node, other);
+      for (const NodeId other : peers) simulation_->BlockOneWay(node, other);
       return true;
     case faults::kBadLink:
-      for (const NodeId other : NodesOf(fault))
-        simulation_->network().SetLink(node, other, fault.links);
+      for (const NodeId other : peers) network.SetLink(node, other, fault.links);
       return true;
     case faults::kSlowLink:
-      for (const NodeId other : NodesOf(fault)) SlowLink(*simulation_, node, other, fault.length);
+      for (const NodeId other : peers) SlowLink(*simulation_, node, other, fault.length);
       return true;
     case faults::kBandwidth:
+      for (const NodeId client : clients)
+        network.SetBandwidth(node, client, static_cast<uint64_t>(fault.amount));
       return LimitBandwidth(*simulation_, node, static_cast<uint64_t>(fault.amount)), true;
     case faults::kCorruptFrames:
-      return simulation_->network().SetCorruption({static_cast<uint64_t>(fault.amount), 1000}),
-             true;
+      return network.SetCorruption({static_cast<uint64_t>(fault.amount), 1000}), true;
     case faults::kResetConnections:
+      for (const NodeId client : clients) {
+        network.ResetConnection(node, client);
+        network.ResetConnection(client, node);
+      }
       return ResetConnections(*simulation_, node), true;
     default:
       return false;
@@ -218,13 +243,20 @@ std::vector<NodeId> Injector::NodesOf(const Fault& fault) const {
   return inside;
 }
 
+std::vector<NodeId> Injector::ClientsIn(uint32_t clients) const {
+  std::vector<NodeId> machines = simulation_->client_machines();
+  const size_t first = simulation_->nodes().size() + 1;
+  std::erase_if(machines,
+                [&](NodeId id) { return (clients >> (id.value() - first) % 32 & 1) == 0; });
+  return machines;
+}
+
 void Injector::ApplyToNetwork(const Fault& fault) {
-  if (fault.kind == faults::kIsolate) return simulation_->Isolate(fault.node);
   if (fault.kind == faults::kUnblock) return simulation_->network().UnblockAll();
   if (fault.kind == faults::kLinks) return simulation_->SetAllLinks(fault.links);
   CHECK_MSG(fault.kind == faults::kPartition || fault.kind == faults::kBlockOneWay,
             "no handler is registered for the fault " + Describe(fault));
-  std::vector<NodeId> inside, outside;
+  std::vector<NodeId> inside = ClientsIn(fault.clients), outside = ClientsIn(fault.other_clients);
   for (const NodeId node : simulation_->nodes()) {
     (fault.nodes >> (node.value() - 1) & 1 ? inside : outside).push_back(node);
   }

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_SIM_LIB_FAULTS_INJECTOR_H_
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <vector>
 
@@ -41,6 +42,11 @@ class Injector {
   void Inject(const Fault& fault);
   // Injects `fault` now, and ends it after Fault::lasts if that is set.
   void Begin(const Fault& fault) { Begin(fault, nullptr); }
+  // Treats `fault` like one of the plan: it waits for Fault::at, unless that has passed, and then
+  // for Fault::when. plan() does not list it.
+  void Add(const Fault& fault);
+  // Returns the faults of Add that had to wait, and whether the wait of each has ended.
+  std::vector<std::pair<Fault, bool>> Added() const;
   // Returns how many events of each kind have been injected.
   const Counts& counts() const { return counts_; }
   const FaultPlan& plan() const { return plan_; }
@@ -62,6 +68,8 @@ class Injector {
     Duration delay;  // the time between the trigger and the crash
   };
 
+  // Returns the machines of a set such as Fault::clients.
+  std::vector<NodeId> ClientsIn(uint32_t clients) const;
   void ScheduleNext();
   // Runs `work` after `delay` as an event of the simulator, unless all faults have ended by then.
   void Later(Duration delay, absl::AnyInvocable<void()> work);
@@ -87,7 +95,9 @@ class Injector {
   FaultObserver* observer_ = nullptr;
   std::vector<Armed> armed_;  // each node's pending crash, indexed by node id
   WaitingFaults waiting_;
-  std::vector<uint32_t> times_met_;  // how often each planned fault's condition was met
+  std::deque<Fault> added_;
+  // How often the condition of each fault has been met, if at all. The map is never iterated.
+  std::map<const Fault*, uint32_t> times_met_;
   // Whether Heal was called; work scheduled by Later is then dropped.
   bool healed_ = false;
 };

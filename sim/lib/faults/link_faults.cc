@@ -11,7 +11,7 @@ void PlanRing(FamilyPlanner& family, const Spell& spell) {
 }
 
 void PlanFlapping(FamilyPlanner& family, const Spell& spell) {
-  if (family.frame.nodes < 2) return;
+  if (!family.frame.HasLinks()) return;
   Fault fault{.kind = faults::kCutLink, .node = family.DrawNode()};
   fault.nodes = DrawOther(fault.node, family.frame, family.random);
   const auto flap = [&] { return family.random.Between(Milliseconds(1), family.limits.flap_max); };
@@ -27,7 +27,7 @@ void PlanFlapping(FamilyPlanner& family, const Spell& spell) {
 }
 
 void PlanSlowLink(FamilyPlanner& family, const Spell& spell) {
-  if (family.frame.nodes < 2) return;
+  if (!family.frame.HasLinks()) return;
   Fault fault{.at = spell.begin, .kind = faults::kSlowLink, .node = family.DrawNode()};
   fault.nodes = DrawOther(fault.node, family.frame, family.random);
   fault.length = family.random.Between(Milliseconds(1), family.limits.slow_link_max);
@@ -38,7 +38,7 @@ void PlanSlowLink(FamilyPlanner& family, const Spell& spell) {
 }
 
 void PlanOneWayLink(FamilyPlanner& family, const Spell& spell) {
-  if (family.frame.nodes < 2) return;
+  if (!family.frame.HasLinks()) return;
   Fault fault{.at = spell.begin,
               .kind = faults::kBadLink,
               .node = family.DrawNode(),

@@ -4,8 +4,9 @@
 namespace paxosstore::sim {
 namespace {
 
-// Draws a non-empty proper subset of the nodes.
+// Draws a non-empty proper subset of the nodes. A single node is a side by itself.
 uint32_t DrawSide(const PlanFrame& frame, RandomStream& random) {
+  if (frame.nodes < 2) return 1;
   const uint64_t all = (uint64_t{1} << frame.nodes) - 1;
   return static_cast<uint32_t>(1 + random.Below(all - 1));
 }
@@ -18,7 +19,7 @@ Ratio UpTo(Ratio most, RandomStream& random) {
 }  // namespace
 
 void PlanPartition(FamilyPlanner& family, const Spell& spell) {
-  if (family.frame.nodes < 2) return;
+  if (!family.frame.HasLinks()) return;
   Fault fault{.at = spell.begin, .kind = faults::kPartition};
   const uint64_t shape = family.random.Below(3);
   if (shape == 0) {

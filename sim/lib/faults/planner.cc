@@ -37,6 +37,7 @@ NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& 
 }
 
 uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random) {
+  if (frame.nodes < 2) return 0;
   const auto step = static_cast<uint32_t>(1 + random.Below(frame.nodes - 1));
   return 1u << ((node.value() - 1 + step) % frame.nodes);
 }

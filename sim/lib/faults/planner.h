@@ -27,6 +27,10 @@ struct PlanFrame {
   bool members_change = false;
   // Whether a node discards what it cannot read, so that bad reads count as damage.
   bool bad_reads_damage = false;
+  // The number of clients whose links the faults may hit.
+  uint32_t clients = 0;
+
+  bool HasLinks() const { return nodes + clients > 1; }
 };
 
 // Draws the random faults of `families`, and returns them family by family; see SortPlan. The
@@ -49,8 +53,8 @@ NodeId DrawNode(const FaultRate& rate, const PlanFrame& frame, RandomStream& ran
 // Draws the target of a fault that damages a disk: from the nodes in `rate.nodes`, or from
 // PlanFrame::damage_nodes if that is 0.
 NodeId DrawDamaged(const FaultRate& rate, const PlanFrame& frame, RandomStream& random);
-// Draws one node other than `node`, and returns it as a bit mask (bit i is node i+1). REQUIRES:
-// there are at least two nodes.
+// Draws one node other than `node`, and returns it as a bit mask (bit i is node i+1). Returns 0
+// if there is no other node.
 uint32_t DrawOther(NodeId node, const PlanFrame& frame, RandomStream& random);
 // Draws a non-empty set of nodes whose loss the cluster tolerates: a minority, or nodes of one
 // zone. Returns it as a bit mask (bit i is node i+1).

@@ -2,6 +2,7 @@
 
 #include "core/base/check.h"
 #include "core/base/codec.h"
+#include "core/base/crc32c.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -59,6 +60,10 @@ std::string_view ToString(EventKind kind) {
   static_assert(std::size(kNames) == static_cast<size_t>(EventKind::kNote) + 1);
   const auto index = static_cast<size_t>(kind);
   return index < std::size(kNames) ? kNames[index] : "unknown kind";
+}
+
+void DeterminismHash::MixContents(ActorId actor, std::string_view bytes, uint64_t offset) {
+  if (covers_contents_) MixNote(actor, offset << 32 | Crc32c(bytes));
 }
 
 void DeterminismHash::StartRecording() {

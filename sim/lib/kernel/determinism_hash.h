@@ -49,6 +49,10 @@ class DeterminismHash {
   void MixDraw(ActorId actor, uint64_t bits) { Mix(EventKind::kDraw, actor, bits); }
   // Mixes in an extra value, such as a disk digest, that must be equal in runs with the same seed.
   void MixNote(ActorId actor, uint64_t value) { Mix(EventKind::kNote, actor, value); }
+  // Mixes in bytes that `actor` writes or sends. This has an effect only after CoverContents.
+  void MixContents(ActorId actor, std::string_view bytes, uint64_t offset = 0);
+  void CoverContents() { covers_contents_ = true; }
+  bool covers_contents() const { return covers_contents_; }
 
   uint64_t value() const { return value_; }
   uint64_t items() const { return items_; }
@@ -77,6 +81,7 @@ class DeterminismHash {
   Instant now_;
   uint64_t value_ = 0x243F6A8885A308D3ull;
   uint64_t items_ = 0;
+  bool covers_contents_ = false;
   bool recording_ = false;
   Instant recorded_at_;
   std::string log_;

@@ -18,6 +18,7 @@ Host::Host(Simulation* simulation, NodeId node, std::string name)
   const auto reach = [this](Milestone milestone) {
     return [this, milestone](auto...) { simulation_->Reach(node_, milestone); };
   };
+  disk_.set_hash(&simulation->hash());
   disk_.set_on_durable(reach(milestones::kSyncs));
   disk_.set_on_sync_asked(reach(milestones::kAsksForSync));
   disk_.set_on_directory_sync_asked(reach(milestones::kChangesFiles));

@@ -1,7 +1,6 @@
 #include "sim/lib/machines/simulation.h"
 
 #include <algorithm>
-#include <functional>
 #include <optional>
 #include <utility>
 
@@ -10,13 +9,20 @@
 #include "sim/lib/kernel/breakpoints.h"
 #include "sim/lib/kernel/check_guard.h"
 #include "sim/lib/machines/power_cut.h"
+#include "sim/lib/network/described_payload.h"
 
 namespace paxosstore::sim {
 
 Simulation::Simulation(uint64_t seed, const LinkOptions& link, const DiskOptions& disk)
     : seed_(seed), normal_link_(link), normal_disk_(disk) {
   network_.SetAllLinks(link);
-  network_.set_on_send(std::bind_front(&Simulation::OnSend, this));
+  network_.set_on_send([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+    if (hash_.covers_contents()) {
+      if (const auto* const described = dynamic_cast<const DescribedPayload*>(frame.get()))
+        hash_.MixContents(queue_.running(), described->contents(), to.value());
+    }
+    OnSend(from, shard, to, frame);
+  });
 }
 
 Simulation::~Simulation() = default;
@@ -33,6 +39,13 @@ NodeId Simulation::AddClientMachine() {
   const NodeId id(static_cast<uint32_t>(machines_.size()));
   addresses_.Assign(id, DefaultAddress(id));
   return id;
+}
+
+std::vector<NodeId> Simulation::client_machines() const {
+  std::vector<NodeId> clients;
+  for (size_t i = ids_.size(); i < machines_.size(); ++i)
+    clients.emplace_back(static_cast<uint32_t>(i + 1));
+  return clients;
 }
 
 ShardId Simulation::Attach(NodeId node, Host* host) {
@@ -141,6 +154,7 @@ void Simulation::InThisLife(NodeId node, Duration delay, Work work) {
 
 void Simulation::Exit(NodeId node, std::string_view why, bool refused, bool supervised) {
   if (refused) ++refusals_;
+  MachineOf(node).last_exit = {now(), std::string(why)};
   Notify(node, refused ? NodeChange::kRefusesToStart : NodeChange::kStops, why);
   InThisLife(node, {}, [this, node, refused, supervised] {
     KillProcess(node);
@@ -235,8 +249,12 @@ void Simulation::Partition(const std::vector<std::vector<NodeId>>& sides) {
     }
     return size_t{0};
   };
-  for (const NodeId from : nodes()) {
-    for (const NodeId to : nodes()) {
+  std::vector<NodeId> split = nodes();
+  for (const NodeId client : client_machines()) {
+    if (thorough_ && side_of(client) != 0) split.push_back(client);
+  }
+  for (const NodeId from : split) {
+    for (const NodeId to : split) {
       if (from == to) continue;
       const bool together = side_of(from) != 0 && side_of(from) == side_of(to);
       network_.SetBlocked(from, to, !together);

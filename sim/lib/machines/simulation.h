@@ -45,8 +45,8 @@ class Simulation : private DecisionSink {
   Simulation& operator=(const Simulation&) = delete;
 
   // AddNode adds a machine of the cluster. AddClientMachine adds one that is outside nodes(), so
-  // that faults do not hit it. Ids are assigned from 1. Create at least one Host for each machine.
-  // REQUIRES for AddNode: there is no client machine yet.
+  // that faults hit only its links (Fault::clients). Ids are assigned from 1. Create at least one
+  // Host for each machine. REQUIRES for AddNode: there is no client machine yet.
   NodeId AddNode();
   NodeId AddClientMachine();
 
@@ -77,7 +77,8 @@ class Simulation : private DecisionSink {
   // --- Network. network_faults.h has more functions. ---
   //
   // Splits the network so that only nodes in the same element of `sides` reach each other. A node
-  // that is in none of them is isolated.
+  // that is in none of them is isolated. If thorough(), `sides` may also list clients; the other
+  // clients keep their links.
   void Partition(const std::vector<std::vector<NodeId>>& sides);
   // Blocks messages from `from` to `to`. The other direction still works.
   void BlockOneWay(NodeId from, NodeId to) { network_.SetBlocked(from, to, true); }
@@ -155,6 +156,18 @@ class Simulation : private DecisionSink {
   const DiskOptions& normal_disk() const { return normal_disk_; }
   // Returns the machines of the cluster, without those of clients.
   const std::vector<NodeId>& nodes() const { return ids_; }
+  // Returns the machines of clients.
+  std::vector<NodeId> client_machines() const;
+  // Returns true if the run has Options::thorough.
+  bool thorough() const { return thorough_; }
+  // The time and the reason of a call of Exit.
+  struct ProcessExit {
+    Instant at;
+    std::string why;
+  };
+  const std::optional<ProcessExit>& last_exit(NodeId node) const {
+    return MachineOf(node).last_exit;
+  }
   // Returns the hosts of a machine, indexed by shard id.
   std::span<Host* const> hosts(NodeId node) const { return MachineOf(node).hosts; }
   SimClock& clock(NodeId node) { return MachineOf(node).clock; }
@@ -184,6 +197,7 @@ class Simulation : private DecisionSink {
   virtual void OnEventEnded() {}
 
   const uint64_t seed_;
+  bool thorough_ = false;
   DeterminismHash hash_;
   EventQueue queue_{&hash_};
   Decisions decisions_{seed_, &hash_};
@@ -200,6 +214,7 @@ class Simulation : private DecisionSink {
     uint64_t lives = 0;
     std::vector<Host*> hosts = {};
     bool replace_at_start = false;
+    std::optional<ProcessExit> last_exit = {};
   };
   // Registers a new host of the machine, and returns its shard id.
   ShardId Attach(NodeId node, Host* host);

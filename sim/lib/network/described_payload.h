@@ -15,6 +15,8 @@ class DescribedPayload : public Payload {
   virtual std::string family() const = 0;
   // Returns the contents as one line of text.
   virtual std::string text() const = 0;
+  // Returns the contents for the determinism hash. Override this if text() leaves something out.
+  virtual std::string contents() const { return text(); }
   // Returns the approximate size on the wire, which matters on links with limited bandwidth.
   virtual uint64_t bytes() const { return 100; }
 };

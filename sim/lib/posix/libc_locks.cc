@@ -14,6 +14,9 @@
 #include "sim/lib/posix/libc.h"
 #include "sim/lib/process/guard.h"
 
+// The linker defines the bounds of the executable's code.
+extern "C" const char __executable_start[], etext[];
+
 namespace paxsim::posix {
 namespace {
 
@@ -51,6 +54,16 @@ void AddHold(const Process& process, const void* lock, bool shared) {
     Refuse("holding more than 4096 locks", "is an unlock missing?");
   hold_slots[hold_count++] = {lock, process.life_id(), process.fiber_id(), process.id().value(),
                               shared};
+}
+
+// Lets other fibers run at a lock or an unlock that the code at `caller` has asked for. Shared
+// libraries are left out, because the allocator and the C++ runtime also take locks for the
+// simulator.
+void MaybePreemptAt(const void* caller) {
+  if (Caller() == nullptr || caller < __executable_start || caller >= etext) return;
+  const int old_errno = errno;
+  Caller()->MaybePreempt();
+  errno = old_errno;
 }
 
 // Takes `lock`, and returns false if it is not free within `timeout`.
@@ -120,25 +133,34 @@ int WaitForSignal(pthread_cond_t* condition, pthread_mutex_t* mutex, Duration ti
 int SignalWaiters(const pthread_cond_t* condition, bool all) {
   const Waiters* const waiters = Caller()->Find<Waiters>();
   if (waiters == nullptr) return 0;
+  Waiter* chosen = nullptr;
+  uint64_t count = 0;
   for (Waiter* const waiter : *waiters) {
     if (waiter->condition != condition || waiter->signalled) continue;
-    waiter->signalled = true;
-    if (!all) break;
+    waiter->signalled = all;
+    // POSIX does not say which waiter a signal wakes, so each has the same chance.
+    if (++count == 1 || (!all && Caller()->simulation().thorough() &&
+                         Caller()->Draw(kFiberSwitch).Chance({1, count})))
+      chosen = waiter;
   }
+  if (chosen != nullptr) chosen->signalled = true;
   return 0;
 }
 
 }  // namespace
 
 LIBC(int, pthread_mutex_lock, pthread_mutex_t* mutex) {
+  MaybePreemptAt(__builtin_return_address(0));
   return Caller() == nullptr ? REAL(pthread_mutex_lock)(mutex) : LockMutex(mutex, kForever, 0);
 }
 
 LIBC(int, pthread_mutex_trylock, pthread_mutex_t* mutex) {
+  MaybePreemptAt(__builtin_return_address(0));
   return Caller() == nullptr ? REAL(pthread_mutex_trylock)(mutex) : LockMutex(mutex, {}, EBUSY);
 }
 
 LIBC(int, pthread_mutex_clocklock, pthread_mutex_t* mutex, clockid_t clock, const timespec* end) {
+  MaybePreemptAt(__builtin_return_address(0));
   if (Caller() == nullptr) return REAL(pthread_mutex_clocklock)(mutex, clock, end);
   return LockMutex(mutex, TimeUntil(*Caller(), clock, *end), ETIMEDOUT);
 }
@@ -150,31 +172,37 @@ LIBC(int, pthread_mutex_timedlock, pthread_mutex_t* mutex, const timespec* end) 
 
 LIBC(int, pthread_mutex_unlock, pthread_mutex_t* mutex) {
   if (Caller() == nullptr) return REAL(pthread_mutex_unlock)(mutex);
-  if (Release(mutex)) return 0;
+  if (Release(mutex)) return MaybePreemptAt(__builtin_return_address(0)), 0;
   if (TypeOf(mutex) == PTHREAD_MUTEX_RECURSIVE || TypeOf(mutex) == PTHREAD_MUTEX_ERRORCHECK)
     return EPERM;
   Die("misuse", "a fiber unlocks a mutex that it does not hold");
 }
 
 LIBC(int, pthread_rwlock_rdlock, pthread_rwlock_t* lock) {
+  MaybePreemptAt(__builtin_return_address(0));
   return Caller() == nullptr ? REAL(pthread_rwlock_rdlock)(lock) : LockRw(lock, true, kForever, 0);
 }
 
 LIBC(int, pthread_rwlock_wrlock, pthread_rwlock_t* lock) {
+  MaybePreemptAt(__builtin_return_address(0));
   return Caller() == nullptr ? REAL(pthread_rwlock_wrlock)(lock) : LockRw(lock, false, kForever, 0);
 }
 
 LIBC(int, pthread_rwlock_tryrdlock, pthread_rwlock_t* lock) {
+  MaybePreemptAt(__builtin_return_address(0));
   return Caller() == nullptr ? REAL(pthread_rwlock_tryrdlock)(lock) : LockRw(lock, true, {}, EBUSY);
 }
 
 LIBC(int, pthread_rwlock_trywrlock, pthread_rwlock_t* lock) {
+  MaybePreemptAt(__builtin_return_address(0));
   return Caller() == nullptr ? REAL(pthread_rwlock_trywrlock)(lock)
                              : LockRw(lock, false, {}, EBUSY);
 }
 
 LIBC(int, pthread_rwlock_unlock, pthread_rwlock_t* lock) {
-  return Caller() == nullptr ? REAL(pthread_rwlock_unlock)(lock) : Release(lock) ? 0 : EPERM;
+  if (Caller() == nullptr) return REAL(pthread_rwlock_unlock)(lock);
+  if (Release(lock)) return MaybePreemptAt(__builtin_return_address(0)), 0;
+  return EPERM;
 }
 
 LIBC(int, pthread_cond_wait, pthread_cond_t* condition, pthread_mutex_t* mutex) {

@@ -1,7 +1,5 @@
 #include "sim/lib/process/node.h"
 
-#include <mutex>
-
 #include "absl/strings/ascii.h"
 #include "core/base/status_macros.h"
 #include "sim/lib/process/guard.h"
@@ -118,7 +116,7 @@ absl::Status Node::SyncDirectory() {
 void Node::WriteFile(std::string_view name, std::string_view contents) {
   // The caller's strings may change while this fiber is blocked.
   const std::string target(name), temporary = target + ".tmp", bytes(contents);
-  const std::lock_guard lock(mailbox_->writes);
+  mailbox_->writes.Acquire();
   const absl::Status written = [&]() -> absl::Status {
     disk().Remove(temporary).IgnoreError();
     ASSIGN_OR_RETURN(const std::unique_ptr<File> file, disk().Open(temporary, OpenMode::kCreate));
@@ -128,6 +126,7 @@ void Node::WriteFile(std::string_view name, std::string_view contents) {
     return SyncDirectory();
   }();
   if (!written.ok()) Exit(std::string(written.message()));
+  mailbox_->writes.Release();
 }
 
 void Node::SetState(std::string text) {

@@ -204,10 +204,31 @@ void Process::Crash() {
 TimerId Process::After(Duration delay, absl::AnyInvocable<void()> work) {
   if (life_ == nullptr || ended()) return {};
   const auto id = std::make_shared<TimerId>();
-  *id = executor().After(
-      delay, [this, id] { RunOnFiber(std::move(life_->timers.extract(*id).mapped())); });
+  *id = executor().After(delay, [this, id] { FireTimer(*id); });
   life_->timers[*id] = std::move(work);
   return *id;
+}
+
+bool Process::GivesWay() { return simulation_->thorough() && Draw(kFiberSwitch).Chance({1, 2}); }
+
+void Process::FireTimer(TimerId timer) {
+  if (!life_->timers.contains(timer)) return;  // A fiber that went first has cancelled it.
+  if (!GivesWay()) return RunOnFiber(std::move(life_->timers.extract(timer).mapped()));
+  executor().Post([this, timer] { FireTimer(timer); });
+}
+
+void Process::ResumeInTurn(Task* task) {
+  if (!GivesWay()) return Resume(task);
+  task->resumption = executor().After({}, [this, task] { ResumeInTurn(task); });
+}
+
+void Process::MaybePreempt() {
+  if (!simulation_->thorough() || ending_ != Ending::kAbandon || !CanBlock()) return;
+  // Some races need many switches, and others need one fiber to get far while another is paused.
+  constexpr uint64_t kOneIn[] = {2, 8, 32, 128};
+  const uint64_t one_in = kOneIn[SubSeed(simulation_->seed(), kFiberSwitch) % std::size(kOneIn)];
+  RandomStream random = Draw(kFiberSwitch);
+  if (random.Chance({1, one_in})) Sleep(random.Between({}, Milliseconds(1)));
 }
 
 void Process::Every(Duration interval, absl::AnyInvocable<void()> work) {
@@ -326,7 +347,7 @@ void Process::Sleep(Duration length) {
     RequireFiber(*this, ending_);
     Task* const task = life_->current;
     if (length != kForever)
-      task->resumption = executor().After(length, [this, task] { Resume(task); });
+      task->resumption = executor().After(length, [this, task] { ResumeInTurn(task); });
     Yield();
   }
   if (ended()) Interrupt();
@@ -341,7 +362,7 @@ void Process::Suspend() {
 void Process::Wake(const void* fiber, Duration delay) {
   if (life_ == nullptr) return;
   Task* const task = static_cast<Task*>(const_cast<void*>(fiber));
-  executor().After(delay, [this, task] { Resume(task); });
+  executor().After(delay, [this, task] { ResumeInTurn(task); });
 }
 
 bool Process::WaitUntil(absl::FunctionRef<bool()> condition, Duration timeout) {
@@ -373,7 +394,7 @@ void Process::WakeFibers() {
     if (!(*task->condition)()) return false;
     task->condition = nullptr;
     executor().Cancel(task->resumption);
-    executor().Post([this, task] { Resume(task); });
+    executor().Post([this, task] { ResumeInTurn(task); });
     return true;
   });
 }
@@ -392,7 +413,18 @@ RandomStream Process::Draw(const char* purpose) {
       named, kernel_->moments[named.number].Next(actor_.value(), simulation_->now()), actor_);
 }
 
+// The pause comes after the acquisition, so that fibers get the lock in the order of their calls.
 void Mutex::lock() {
+  Acquire();
+  Process::Current()->MaybePreempt();
+}
+
+void Mutex::unlock() {
+  Release();
+  if (Process* const process = Process::Current()) process->MaybePreempt();
+}
+
+void Mutex::Acquire() {
   Process* const process = Process::Current();
   if (process == nullptr) Die("misuse", "a Mutex was locked outside a process");
   if (holder_ != nullptr && holder_ == process->fiber_id())

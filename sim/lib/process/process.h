@@ -34,6 +34,9 @@ namespace paxsim {
 // A timeout that never expires.
 inline constexpr Duration kForever{INT64_MAX};
 
+// The purpose of the random choices that decide which fiber runs next (Options::thorough).
+inline constexpr char kFiberSwitch[] = "fiber switch";
+
 // What becomes of the fibers of a process that ends.
 enum class Ending : uint8_t {
   // An exception unwinds each fiber, the newest first, and all memory is freed. Blocking calls in
@@ -120,6 +123,9 @@ class Process : protected Host {
   void Wake(const void* fiber, Duration delay = {});
   // Unwinds `fiber` now, ahead of its turn, unless it is running or gone. REQUIRES: ended().
   void Unwind(const void* fiber);
+  // Sometimes blocks for up to 1 ms, as if the thread were preempted. Locks call this. It has an
+  // effect only with Options::thorough, on a fiber of a process with Ending::kAbandon.
+  void MaybePreempt();
   // Returns true if the caller runs on a fiber of this process.
   bool CanBlock() const;
   // Ends the process for the reason `why`. It is restarted, with growing delays if this happens
@@ -183,6 +189,11 @@ class Process : protected Host {
   struct Kernel;
   void KeepAs(std::type_index type, std::shared_ptr<void> object);
   void* FindAs(std::type_index type) const;
+  // Draws whether a ready fiber lets the others that are ready at this time go first.
+  bool GivesWay();
+  // Each of these runs a fiber that has become ready, or schedules itself again if GivesWay.
+  void FireTimer(TimerId timer);
+  void ResumeInTurn(Task* task);
   void Resume(Task* task);
   // Leaves the running fiber until it is resumed.
   void Yield();
@@ -201,13 +212,19 @@ class Process : protected Host {
 
 // A lock for the fibers of one process, for use with std::lock_guard. Fibers get it in the order in
 // which they asked for it. So handlers that all hold one Mutex run like the callbacks of one event
-// loop.
+// loop. With Options::thorough, other fibers may run during lock and unlock, even if the lock is
+// free.
 class Mutex {
  public:
   void lock();
-  void unlock() { ++serving_, holder_ = nullptr; }
+  void unlock();
 
  private:
+  friend class Node;
+  // These are lock and unlock without Process::MaybePreempt.
+  void Acquire();
+  void Release() { ++serving_, holder_ = nullptr; }
+
   uint64_t next_ = 0, serving_ = 0;
   const void* holder_ = nullptr;  // the fiber that holds the lock
 };

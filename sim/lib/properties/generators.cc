@@ -128,7 +128,7 @@ rc::Gen<Fault> AnyFault(const FaultSpace& space) {
                                   "\": " + obstacle);
     }
   }
-  return rc::gen::map(
+  const rc::Gen<Fault> between_nodes = rc::gen::map(
       rc::gen::tuple(AnyBetween<size_t>(0, space.kinds.size()),
                      AnyBetween<uint32_t>(1, space.nodes + 1),
                      AnyBetween<uint32_t>(0, 1u << space.nodes), AnyBetween<int64_t>(1, 101),
@@ -143,6 +143,13 @@ rc::Gen<Fault> AnyFault(const FaultSpace& space) {
         if (fault.kind == faults::kStallDisk) fault.length = lasts;
         return fault;
       });
+  if (space.clients == 0) return between_nodes;
+  const auto extend = [count = space.clients](Fault fault, uint64_t bits) {
+    ExtendToClients(fault, count, bits);
+    return fault;
+  };
+  return rc::gen::apply(extend, between_nodes,
+                        rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<uint64_t>()));
 }
 
 rc::Gen<FaultPlan> AnyFaultPlan(const FaultSpace& space) {

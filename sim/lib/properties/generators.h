@@ -25,6 +25,8 @@ struct FaultSpace {
   uint32_t count_max = 20;  // the most faults in a plan
   // If this is not empty, half of the faults of a plan wait until their node reaches one of these.
   std::vector<Milestone> milestones = {};
+  // The number of clients whose links the faults may hit. It needs Options::thorough.
+  uint32_t clients = 0;
 };
 
 // Generates a seed. Similar seeds give unrelated runs, so shrinking tries only the seeds 1 to 3.

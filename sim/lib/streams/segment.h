@@ -30,6 +30,7 @@ struct Segment : DescribedPayload {
 
   std::string family() const override { return "stream"; }
   std::string text() const override;
+  std::string contents() const override { return data; }
   uint64_t bytes() const override;
   // Returns the sequence number that follows this segment.
   uint64_t end() const { return sequence + data.size() + (kind == Kind::kFin ? 1 : 0); }

@@ -130,6 +130,8 @@ struct Binder {
     Field("detail", fault.detail);
     Field("when", fault.when);
     Field("lasts", fault.lasts);
+    Field("clients", fault.clients);
+    Field("other_clients", fault.other_clients);
     RefuseOtherFields();
   }
   void Bind(ListedOperation& operation) {

@@ -84,7 +84,7 @@ struct Copier {
   PAXSIM_COPY_FIELDS(Restriction, purpose, kept)
   PAXSIM_COPY_FIELDS(Plan, faults, operations, restrictions, calm_time, variation, fault_time)
   PAXSIM_COPY_FIELDS(Fault, at, kind, node, nodes, length, amount, links, least, detail, when,
-                     lasts)
+                     lasts, clients, other_clients)
   PAXSIM_COPY_FIELDS(Condition, milestone, node, object, entry, times, delay, repeats)
   PAXSIM_COPY_FIELDS(Trace, scenario, seed, replay, commit, why, nodes, clients, end, failure,
                      objects, messages, node_states, links, faults, syncs, states, notes, decisions,

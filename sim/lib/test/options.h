@@ -19,6 +19,15 @@ struct Options {
   // GoogleTest runs this many seeds, from `first_seed` on. A campaign has its own number.
   uint64_t seeds = 100;
   uint64_t first_seed = 1;
+  // Set this to true in new tests. It is an option because it can fail a test that passes with 1.0.
+  // False keeps the behaviour of 1.0, and so does leaving it out, but with a warning. With true:
+  // - The seed orders the fibers that are ready at the same time, and pauses fibers at locks.
+  // - Partitions and other link faults also hit the links of clients.
+  // - Each node must serve, and cease to exit, after the faults have ended (kNodesRecover).
+  // - Sim::Inject obeys Fault::at and Fault::when. A fault that never happens fails the test.
+  // - The trace hash covers the contents of files and messages, and GoogleTest compares it with
+  //   that of a newly started process.
+  std::optional<bool> thorough = {};
   // What a power cut may do to unsynced data.
   DiskProfile disk = DiskProfile::kStrict;
   // If true, datagrams are lost but never duplicated or reordered, like messages over TCP

@@ -1,20 +1,32 @@
 #include "sim/lib/test/seed_search.h"
 
+#include <unistd.h>
+
 #include <cerrno>
+#include <cstdio>
 #include <cstdlib>
+#include <fstream>
 #include <utility>
 
+#include "absl/strings/escaping.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
 #include "core/base/shell_quoted.h"
+#include "core/base/status_macros.h"
+#include "sim/lib/os/program.h"
 #include "sim/lib/shrink/shrink.h"
+#include "sim/lib/test/registry.h"
 
 namespace paxsim {
 namespace {
 
 constexpr uint64_t kShrinkRunsMax = 500;
 constexpr uint64_t kRunsToJudgeMilestone = 10;
+constexpr uint64_t kRerunOneIn = 50;
+// A process with this variable only runs that seed, and prints its fingerprint after the label.
+constexpr char kRerunVariable[] = "PAXSIM_RERUN_SEED";
+constexpr std::string_view kRerunLabel = "paxsim rerun: ";
 
 std::string command_program;
 
@@ -49,17 +61,47 @@ std::string Report(const TestCase& test, uint64_t seed, const Failure& failure) 
   return report + ReplayCommands(test, seed);
 }
 
+// Returns one line that is equal for equal runs.
+std::string FingerprintOf(const RunResult& result) {
+  std::string text = absl::StrFormat("the trace hash %016x", result.trace_hash);
+  if (result.failure.has_value())
+    text += " and the failure " + absl::CEscape(SignatureOf(*result.failure));
+  return text;
+}
+
+// Starts this program again for one seed of a PAXSIM_TEST, and returns the fingerprint of that run.
+// Forked runs share their addresses, and with them the order of Abseil's hashed containers.
+absl::StatusOr<std::string> RerunInNewProcess(const TestCase& test, uint64_t seed) {
+  std::vector<std::string> words = {
+      "-uGTEST_TOTAL_SHARDS", "-uGTEST_SHARD_INDEX", "-uTEST_PREMATURE_EXIT_FILE",
+      absl::StrFormat("%s=%d", kRerunVariable, seed), absl::StrFormat("/proc/%d/exe", getpid())};
+  std::ifstream arguments("/proc/self/cmdline");  // A main function of the user may need them.
+  std::string word;
+  for (std::getline(arguments, word, '\0'); std::getline(arguments, word, '\0');)
+    words.push_back(word);
+  words.insert(words.end(), {"--gtest_filter=" + test.name(), "--gtest_also_run_disabled_tests"});
+  ASSIGN_OR_RETURN(const auto outcome, paxosstore::paxsim::RunProgram("/usr/bin/env", words));
+  const size_t label = outcome.output.rfind(kRerunLabel);
+  if (label == std::string::npos) return absl::UnknownError(outcome.output);
+  return outcome.output.substr(label + kRerunLabel.size());
+}
+
 // Returns "" if `first`, which is the result of `seed`, comes out again in a second run.
 std::string CheckRepeats(const TestCase& test, uint64_t seed, const RunResult& first) {
-  const RunResult second = test.Run(seed, {});
-  if (second.trace_hash == first.trace_hash && SignatureOf(second.failure.value_or(Failure())) ==
-                                                   SignatureOf(first.failure.value_or(Failure())))
-    return "";
+  const auto found = RegisteredTests().Find({test.name()});
+  const bool is_registered = found.ok() && found->front().scenario.get() == &test;
+  const absl::StatusOr<std::string> second = test.options.thorough == true && is_registered
+                                                 ? RerunInNewProcess(test, seed)
+                                                 : FingerprintOf(test.Run(seed, {}));
+  if (!second.ok())
+    return absl::StrFormat("seed %d could not be repeated in a new process:\n%s\n", seed,
+                           second.status().message());
+  if (*second == FingerprintOf(first)) return "";
   return absl::StrFormat(
-      "seed %d is not deterministic: two runs differ, with the trace hashes %016x and %016x. Does "
-      "the code use real time, "
-      "real randomness, addresses or uninitialized memory?\n%s",
-      seed, first.trace_hash, second.trace_hash, ReplayCommands(test, seed));
+      "seed %d is not deterministic: one run has %s, and another has %s. Does the code use real "
+      "time, real randomness, addresses, the order of a hashed container, or uninitialized "
+      "memory?\n%s",
+      seed, FingerprintOf(first), *second, ReplayCommands(test, seed));
 }
 
 }  // namespace
@@ -67,6 +109,14 @@ std::string CheckRepeats(const TestCase& test, uint64_t seed, const RunResult& f
 void SetCommandProgram(std::string program) { command_program = std::move(program); }
 
 std::string SearchSeeds(const TestCase& test) {
+  if (uint64_t seed = 0;
+      std::getenv(kRerunVariable) != nullptr && ReadVariable(kRerunVariable, &seed)) {
+    const std::string fingerprint = FingerprintOf(test.Run(seed, {}));
+    absl::PrintF("%s%s", std::string(kRerunLabel), fingerprint);
+    std::fflush(stdout);
+    _exit(0);  // GoogleTest must not write its reports.
+  }
+  const bool thorough = test.options.thorough == true;
   uint64_t first = test.options.first_seed, count = test.options.seeds;
   if (!ReadVariable("PAXSIM_FIRST_SEED", &first)) return "PAXSIM_FIRST_SEED is not a number";
   if (!ReadVariable("PAXSIM_SEEDS", &count)) return "PAXSIM_SEEDS is not a number";
@@ -78,7 +128,7 @@ std::string SearchSeeds(const TestCase& test) {
     const RunResult result = test.Run(seed, {});
     for (const auto& [text, happened] : result.conditions) ++armed[text], fired[text] += happened;
     if (!result.failure.has_value()) {
-      if (seed != first) continue;
+      if (thorough ? (seed - first) % kRerunOneIn != 0 : seed != first) continue;
       if (std::string difference = CheckRepeats(test, seed, result); !difference.empty())
         return difference;
     } else if (result.failure->oracle == kRunHung) {
@@ -96,9 +146,12 @@ std::string SearchSeeds(const TestCase& test) {
     }
   }
   for (const auto& [text, runs] : armed) {
-    if (runs >= kRunsToJudgeMilestone && fired[text] == 0)
-      return absl::StrFormat("%s has not happened in any of %d runs; does the node call Reach?",
-                             text, runs);
+    const bool has_all_seeds = thorough && runs >= test.options.seeds;
+    if ((runs >= kRunsToJudgeMilestone || has_all_seeds) && fired[text] == 0)
+      return absl::StrFormat(
+          "%s has not happened in any of %d runs; is there enough time for it, are there enough "
+          "nodes, and do they call Reach for a milestone?",
+          text, runs);
   }
   return expected.empty()
              ? ""

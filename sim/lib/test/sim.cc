@@ -1,7 +1,9 @@
 #include "sim/lib/test/sim.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "sim/lib/faults/planner.h"
@@ -17,6 +19,8 @@ namespace {
 constexpr Duration kFaultsBegin = Milliseconds(200);
 // After Options::calm_time, the system has up to this much longer to answer its clients.
 constexpr Duration kRecoveryMax = Seconds(30);
+// A node that has exited counts as recovered when it has not done so again for this long.
+constexpr Duration kStableAfter = Seconds(10);
 // A run with an event budget decides this often whether its phase ends.
 constexpr Duration kBudgetCheckEvery = Milliseconds(10);
 // Some bugs need a long history, so one seed in this many keeps its whole fault phase.
@@ -44,6 +48,20 @@ Instant LastOf(const FaultPlan& faults) {
   return faults.empty() ? Instant() : std::ranges::max_element(faults, {}, &Fault::at)->at;
 }
 
+// Fails the run if no seed can give `family` a fault within `frame`.
+void RequireRoom(const FaultFamily& family, const PlanFrame& frame) {
+  const FaultRate& rate = family.rate;
+  const std::string subject = "the fault family \"" + family.name + "\" ";
+  const Instant begin = std::max(frame.begin, Instant() + rate.from);
+  const Instant end = rate.until.ns > 0 ? std::min(frame.end, Instant() + rate.until) : frame.end;
+  if (begin >= end) {
+    Die("misuse", subject + "begins at " + ToString(begin) + " but ends at " + ToString(end) +
+                      "; change its `from` or `until`, or the time of Sim::Faults");
+  }
+  if (rate.nodes != 0 && rate.nodes % (uint64_t{1} << frame.nodes) == 0)
+    Die("misuse", subject + "has no existing node in `nodes`; bit 0 stands for node 1");
+}
+
 std::string TextOf(const Payload& payload) {
   const auto* const described = dynamic_cast<const DescribedPayload*>(&payload);
   return described == nullptr ? NameOfType(typeid(payload)) : described->text();
@@ -66,8 +84,22 @@ class PayloadRecorder final : public Recorder {
 
 }  // namespace
 
+void WarnUnlessThoroughIsSet(const Options& options, const std::string& test) {
+  static auto& warned = *new std::set<std::string>;
+  if (options.thorough.has_value() || (test.empty() && !warned.empty()) ||
+      !warned.insert(test).second)
+    return;
+  std::fprintf(
+      stderr,
+      "warning: %s does not set Options::thorough, so it can miss races between fibers, partitions "
+      "of clients, nodes that stay down, faults that never happen, and nondeterminism. Add "
+      "{.thorough = true}, or false for the behaviour of paxsim 1.0.\n",
+      test.empty() ? "a simulated test" : test.c_str());
+}
+
 struct Sim::Description {
   std::vector<FaultFamily> families;
+  std::map<std::string, bool> planned;  // whether each family of this seed has drawn any fault
   FaultLimits limits;
   Duration fault_time = Seconds(10);
   std::vector<std::pair<FaultKind, std::function<void(const Fault&)>>> handlers;
@@ -191,6 +223,8 @@ Sim::Sim(uint64_t seed, const LinkOptions& link, const DiskOptions& disk, SimSet
       settings_(std::move(setup.settings)),
       previous_(std::exchange(newest_sim, this)),
       description_(std::make_unique<Description>()) {
+  thorough_ = options_.thorough.value_or(false);
+  if (thorough_) hash_.CoverContents();
   if (settings_.record) hash_.StartRecording();
   if (settings_.trace) set_trace(settings_.trace);
   if (settings_.choices) decisions_.Record();
@@ -233,6 +267,7 @@ NodeId Sim::NewNode(const char* what) {
 }
 
 std::vector<NodeId> Sim::AddNodes(uint32_t count, std::function<void(Node&)> main) {
+  WarnUnlessThoroughIsSet(options_, "");
   std::vector<NodeId> ids;
   for (uint32_t i = 0; i < count; ++i) {
     const NodeId id = ids.emplace_back(NewNode("Nodes"));
@@ -333,8 +368,17 @@ void Sim::Latency(const LatencyBound& bound) {
 }
 
 FaultPlan Sim::PlanFamilies() {
-  const PlanFrame frame{Instant() + kFaultsBegin, Instant() + description_->fault_time,
-                        static_cast<uint32_t>(nodes().size()), normal_link()};
+  PlanFrame frame{Instant() + kFaultsBegin, Instant() + description_->fault_time,
+                  static_cast<uint32_t>(nodes().size()), normal_link()};
+  if (thorough_ && !plan_.faults.has_value()) {
+    frame.clients = static_cast<uint32_t>(client_machines().size());
+    for (const FaultFamily& family : description_->families) {
+      RequireRoom(family, frame);
+      if (!family.rate.on()) continue;
+      description_->planned["a fault of the family " + family.name] |=
+          !DrawFamilies(seed_, {&family, 1}, description_->limits, frame).empty();
+    }
+  }
   FaultPlan faults = plan_.faults.has_value()
                          ? *plan_.faults
                          : DrawFamilies(seed_, description_->families, description_->limits, frame);
@@ -475,7 +519,10 @@ void Sim::Do(Client& client, std::function<void(Client&)> operation) {
 
 void Sim::Inject(const Fault& fault) {
   Begin();
-  running_->injector->Begin(fault);
+  if (!thorough_) return running_->injector->Begin(fault);
+  if (fault.lasts.ns > 0 && !CanLast(fault.kind))
+    Die("misuse", "the fault \"" + Describe(fault) + "\" cannot end by itself; leave `lasts` out");
+  running_->injector->Add(fault);
 }
 
 void Sim::RunWithinBudget(Duration length, absl::FunctionRef<bool()> is_enough) {
@@ -512,8 +559,30 @@ void Sim::RunCalmPhase() {
   workload.ExpectAnswers();
   RunWithinBudget(running_->calm_time, [&] { return workload.HasAnswers(kCalmAnswers); });
   workload.CheckProgress();
+  if (thorough_) AwaitRecovery(begin);
   running_->calm_time = now() - begin;
   if (judge_.failed()) EndRun();
+}
+
+void Sim::AwaitRecovery(Instant calm_from) {
+  const auto find_violation = [this]() -> std::string {
+    if (judge_.known_failure().has_value()) return "";
+    for (const NodeId id : nodes()) {
+      if (FindNode(id) == nullptr || node(id).disk_model().damaged()) continue;
+      const std::optional<ProcessExit>& exit = last_exit(id);
+      if (exit.has_value() && (!running(id) || now() - exit->at < kStableAfter))
+        return node(id).name() + " keeps exiting after the faults have ended: " + exit->why;
+      if (running(id) && !serving(id))
+        return "the main function of " + node(id).name() +
+               " has not returned after the faults have ended\nIf it loops on purpose, move the "
+               "loop into Node::Spawn.";
+    }
+    return "";
+  };
+  running_->calm_time = options_.calm_time + kRecoveryMax;  // The run may fail during the wait.
+  for (std::string violation; !(violation = find_violation()).empty(); RunFor(Milliseconds(100))) {
+    if (now() >= calm_from + running_->calm_time) return Fail(kNodesRecover, violation);
+  }
 }
 
 void Sim::Run() {
@@ -647,6 +716,15 @@ RunResult Sim::Result() {
     add(running_->injector->NeverFired(), -1);
     for (const auto& [text, count] : fired) {
       if (count > 0 || finished_) result.conditions[text] = count > 0;
+    }
+  }
+  if (finished_) {
+    result.conditions.insert(description_->planned.begin(), description_->planned.end());
+    for (const auto& [fault, happened] : running_->injector->Added()) {
+      const std::string when =
+          fault.when.on() ? " when a node " + std::string(fault.when.milestone.name()) : "";
+      result.conditions.emplace("the injected " + std::string(fault.kind.name()) + when, true)
+          .first->second &= happened;
     }
   }
   if (sometimes_.has_value()) result.sometimes = sometimes_->counts();

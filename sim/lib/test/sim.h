@@ -209,7 +209,8 @@ class Sim : public Simulation {
   void Pause(NodeId id) { BeginIfOwner(), Simulation::Pause(id); }
   void Start(NodeId id) { BeginIfOwner(), Simulation::Start(id); }
   void Restart(NodeId id) { BeginIfOwner(), Simulation::Restart(id); }
-  // Injects `fault` now, and ends it after Fault::lasts if that is set.
+  // Injects `fault` now, and ends it after Fault::lasts if that is set. With Options::thorough, the
+  // fault first waits for Fault::at and Fault::when, if it has them.
   void Inject(const Fault& fault);
 
   // --- Results ---
@@ -260,6 +261,8 @@ class Sim : public Simulation {
   void RunFaultPhase();
   void RunGracePeriod();
   void RunCalmPhase();
+  // Checks the oracle kNodesRecover. The calm phase has begun at `calm_from`.
+  void AwaitRecovery(Instant calm_from);
   void CheckHistories();
   void CheckLatencies();
   // Returns the violation that `oracle` finds, or "".
@@ -319,6 +322,14 @@ class Sim::Workload {
 
 // The name of the oracle of Options::require_progress.
 inline constexpr char kProgressAfterHealing[] = "progress after healing";
+// The name of an oracle of Options::thorough. At most 30 s after Options::calm_time, the main
+// function of each node must have returned, and its last Exit must be 10 s ago. A node is exempt if
+// a fault has damaged its data, and all are once the run has continued past a failure.
+inline constexpr char kNodesRecover[] = "nodes recover";
+
+// Prints a warning if `options` leave `thorough` out, once for each name of a test. An empty name
+// stands for a test that has none, and gets a warning only if it is the first.
+void WarnUnlessThoroughIsSet(const Options& options, const std::string& test);
 
 }  // namespace paxsim
 

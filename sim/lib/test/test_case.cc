@@ -32,6 +32,7 @@ TestOutcome TestCase::ExecuteHere(uint64_t seed, RunSettings settings) const {
 }
 
 TestOutcome TestCase::Execute(uint64_t seed, const RunSettings& settings) const {
+  WarnUnlessThoroughIsSet(options, name_);
   const char* const wanted = std::getenv("PAXSIM_FORK");
   const bool forks = options.fork && (wanted == nullptr || std::string_view(wanted) != "0");
   const auto run = [&] { return ExecuteHere(seed, settings); };
@@ -58,10 +59,10 @@ void TestCase::KeepOperations(const std::vector<size_t>& kept) {
 
 std::span<const Purpose> TestCase::RemovableChoices() const {
   // Latencies stay random. Removing them one by one takes thousands of runs and explains little.
-  static constexpr Purpose kRemovable[] = {purposes::kReorder,  purposes::kDuplicate,
-                                           purposes::kLoss,     purposes::kFailedSync,
-                                           purposes::kDiskRead, purposes::kBuggify};
-  return kRemovable;
+  static constexpr Purpose kRemovable[] = {
+      purposes::kReorder,  purposes::kDuplicate, purposes::kLoss,      purposes::kFailedSync,
+      purposes::kDiskRead, purposes::kBuggify,   Purpose(kFiberSwitch)};
+  return {kRemovable, std::size(kRemovable) - (options.thorough == true ? 0 : 1)};
 }
 
 // The smallest case should also make the weakest assumptions about its environment.

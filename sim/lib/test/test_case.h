@@ -48,7 +48,7 @@ class TestCase final : public Case {
   std::span<const Purpose> RemovableChoices() const override;
   std::vector<Simplification> Simplifications(const Failure& failure) const override;
   bool IsCheckedAtTheEnd(const Failure& failure) const override {
-    return failure.oracle == kProgressAfterHealing;
+    return failure.oracle == kProgressAfterHealing || failure.oracle == kNodesRecover;
   }
   std::vector<std::string> TellStory(uint64_t seed, const RunSettings& settings,
                                      size_t lines_max) const override;

@@ -25,6 +25,30 @@ namespace {
 
 using std::chrono::seconds;
 
+TEST(PosixProcessTest, TheSeedSwitchesFibersAtFreeLocks) {
+  for (const auto body : {CheckThenAct<std::mutex>, CheckThenAct<std::shared_mutex>}) {
+    EXPECT_EQ(FailingSeeds(body, {.thorough = false}), 0);
+    EXPECT_GT(FailingSeeds(body, {.thorough = true}), 0);
+  }
+}
+
+TEST(PosixProcessTest, TheSeedChoosesTheWaiterThatASignalWakes) {
+  const SimBody expects_the_oldest = OneNode([](Node& node) {
+    auto& signal = node.Make<std::condition_variable>();
+    for (const int waiter : {1, 2}) {
+      node.After(Seconds(waiter), [&signal, waiter] {
+        static std::mutex mutex;
+        std::unique_lock lock(mutex);
+        signal.wait(lock);
+        PAXSIM_ASSERT(waiter == 1);
+      });
+    }
+    node.After(Seconds(3), [&signal] { signal.notify_one(); });
+  });
+  EXPECT_EQ(FailingSeeds(expects_the_oldest, {.thorough = false}), 0);
+  EXPECT_GT(FailingSeeds(expects_the_oldest, {.thorough = true}), 0);
+}
+
 TEST(PosixProcessTest, ClocksAndSleepsAreSimulated) {
   const auto main = [](Node& node, const std::string&) {
     const auto steady = std::chrono::steady_clock::now();

@@ -17,6 +17,30 @@ inline std::string FailureOf(SimBody body, Options options = {}, uint64_t seed =
   return result.failure.has_value() ? result.failure->oracle + ": " + result.failure->what : "";
 }
 
+// Returns how many of the seeds 1 to 40 fail `body`.
+inline int FailingSeeds(const SimBody& body, const Options& options) {
+  int count = 0;
+  for (uint64_t seed = 1; seed <= 40; ++seed) count += !FailureOf(body, options, seed).empty();
+  return count;
+}
+
+// Two fibers take the last item, and hold a Lock only for the check and again for the change.
+template <typename Lock>
+void CheckThenAct(Sim& sim) {
+  int items = 1;
+  sim.Nodes(1, [&items](Node& node) {
+    const auto take = [&items, &lock = node.Make<Lock>()] {
+      if (const std::lock_guard held(lock); items == 0) return;
+      const std::lock_guard held(lock);
+      --items;
+    };
+    node.Spawn(take);
+    node.After(Microseconds(50), take);
+  });
+  sim.Finally("no item is taken twice", [&] { return items == 0; });
+  sim.Run();
+}
+
 // Returns a body with one node that runs `main`.
 template <typename Main>
 SimBody OneNode(Main main) {
