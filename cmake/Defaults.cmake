@@ -36,11 +36,22 @@ if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
 endif()
 if(NOT DEFINED CMAKE_UNITY_BUILD_BATCH_SIZE)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 28)
 endif()
 
 # With a larger first heap (in KiB), g++ compiles most batches without running its garbage collector. The code is the same.
-add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=262144>)
+add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=786432>)
+# A batch needs up to 2 GiB, and more compilers than cores only slow each other down.
+cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+math(EXPR compilers "(${memory_mib} + 1024) / 2048")
+if(compilers GREATER cores)
+  set(compilers ${cores})
+elseif(compilers EQUAL 0)
+  set(compilers 1)
+endif()
+set_property(GLOBAL APPEND PROPERTY JOB_POOLS paxosstore_compilers=${compilers})
+set(CMAKE_JOB_POOL_COMPILE paxosstore_compilers)
 
 # No compiler cache is used here. tools/ci/build adds ccache, with the settings that precompiled headers need.
 find_program(PAXOSSTORE_LLD ld.lld)

@@ -1,7 +1,9 @@
 # paxosstore_precompile(TARGET [TEST]): the headers that most sources include, parsed once for all of them: half of a clean
 # build is parsing. Each source still names what it uses, and -DPAXOSSTORE_NO_PCH=ON shows that it does.
 set(PAXOSSTORE_COMMON_HEADERS
-  <algorithm> <array> <deque> <functional> <map> <memory> <optional> <set> <string> <utility> <variant> <vector>
+  <algorithm> <array> <deque> <filesystem> <fstream> <functional> <map> <memory> <mutex> <optional> <ranges> <set> <span> <string>
+  <utility> <variant> <vector> <boost/container/flat_map.hpp> <boost/container/small_vector.hpp>
+  <absl/container/btree_set.h> <absl/container/flat_hash_set.h> <absl/strings/str_join.h> <absl/strings/str_split.h>
   <absl/container/btree_map.h> <absl/container/flat_hash_map.h> <absl/functional/any_invocable.h>
   <absl/functional/function_ref.h> <absl/status/statusor.h> <absl/strings/str_cat.h> <absl/strings/str_format.h>)
 
