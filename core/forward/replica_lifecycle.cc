@@ -9,6 +9,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/runtime/backoff.h"
 
 namespace paxosstore {

@@ -5,6 +5,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/replica/context/shard_options.h"
 #include "core/replica/requests/requests.h"
 
 namespace paxosstore {

@@ -19,10 +19,13 @@
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/context/shard_context.h"
 #include "core/replica/context/shard_metrics.h"
-#include "core/replica/context/shard_options.h"
-#include "core/replica/context/shard_stats.h"
 
 namespace paxosstore {
+
+// These are only declared, so that a new setting or counter recompiles only the code that uses
+// them.
+struct ShardOptions;
+struct ShardStats;
 
 class Shard final : public ShardService {
  public:

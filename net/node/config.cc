@@ -13,6 +13,7 @@
 #include "core/base/status_macros.h"
 #include "core/model/key_prefixes.h"
 #include "core/paxos/group.h"
+#include "core/replica/context/shard_options.h"
 #include "core/runtime/files.h"
 #include "net/node/config.pb.h"
 #include "net/node/settings/fields.h"
@@ -236,12 +237,12 @@ void BindPeers(const Io& io, net::TcpNetworkOptions* network) {
 // Binds the settings that have a default. REQUIRES: `config->shards` is already set.
 template <typename Io>
 void BindSettings(System& system, const Io& io, bool any_size, NodeConfig* config) {
-  config->shard.resident_bytes_max = system.limits().memory_bytes / 8 / config->shards;
+  config->shard->resident_bytes_max = system.limits().memory_bytes / 8 / config->shards;
   config->server.in_flight_max *= config->shards;
   io.Sub("resp", true, [config](const Io& in) { BindResp(in, &config->server); });
   io.Sub("peers", true, [config](const Io& in) { BindPeers(in, &config->network); });
   settings::BindShard(io, {.shards = config->shards, .simulated = any_size},
-                      {&config->shard, &config->store, &config->engines});
+                      {&*config->shard, &config->store, &config->engines});
   io.Sub("log", true, [config](const Io& in) {
     in.Word("level", {"debug", "info", "warn", "error"}, &config->log_level);
   });
@@ -273,8 +274,8 @@ void Read(System& system, const FieldReader& whole, std::optional<uint32_t> self
   BindSettings(system, whole, any_size, &config);
   // Replicas have their own heartbeats, which must not time out before the connection does.
   const Duration silence = config.network.heartbeat_every * config.network.silent_heartbeats_max;
-  config.shard.silent_heartbeats_max = std::max(config.shard.silent_heartbeats_max,
-                                                silence.ns / config.shard.heartbeat_every.ns + 1);
+  config.shard->silent_heartbeats_max = std::max(config.shard->silent_heartbeats_max,
+                                                 silence.ns / config.shard->heartbeat_every.ns + 1);
 }
 
 }  // namespace

@@ -14,7 +14,7 @@
 #include "core/base/ids.h"
 #include "core/cluster/declared_objects.h"
 #include "core/cluster/placement.h"
-#include "core/replica/shard.h"
+#include "core/replica/context/boxed_options.h"
 #include "core/runtime/system.h"
 #include "net/server/options.h"
 #include "net/tls/tls_settings.h"
@@ -68,7 +68,7 @@ struct NodeConfig {
   DeclaredObjects single_objects;
   net::ServerOptions server;
   net::TcpNetworkOptions network;
-  ShardOptions shard;
+  BoxedShardOptions shard;
   storage::StoreOptions store;
   storage::EngineOptions engines;
   // The newest data format that this node reads. Tests raise it to imitate a later version.

@@ -23,6 +23,7 @@
 #include "core/runtime/files.h"
 #include "net/node/data_identity.h"
 #include "net/server/backend.h"
+#include "net/server/backend_snapshot.h"
 #include "net/server/server_command.h"
 #include "net/server/submit_all.h"
 

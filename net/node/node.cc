@@ -204,7 +204,7 @@ void Node::OnShardReady(Incarnation incarnation) {
   for (const auto& host : hosts_) slices.push_back(host->slice());
   for (const auto& loop : loops_) {
     backends_.push_back(
-        std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices, config_.shard));
+        std::make_unique<net::ShardBackend>(&placement_, loop.get(), slices, *config_.shard));
   }
   declarations_.Start({&home(), backends_.front().get(), server_.get(), &placement_, &book_,
                        [this] { return NodesUnreadyForDeclarations(); },

@@ -12,6 +12,7 @@
 #include "absl/strings/escaping.h"
 #include "core/base/status_macros.h"
 #include "core/cluster/route.h"
+#include "core/replica/context/shard_stats.h"
 #include "net/node/config.h"
 #include "net/server/node_facts.h"
 #include "net/transport/handshake.h"
@@ -193,7 +194,7 @@ absl::Status NodeShard::Prepare(Route first, bool had_directory) {
   hooks.audience = [this] { return network_.Reachable(); };
   Router::Context runtime{&system_->clock(), loop_, &network_, random_.get(), disk_.get()};
   if (config_->tap != nullptr) tap_ = config_->tap->Attach(first.shard, &host_, &runtime, &hooks);
-  host_.Init(std::move(first), runtime, &config_->shard, std::move(hooks));
+  host_.Init(std::move(first), runtime, &*config_->shard, std::move(hooks));
   return network_.Listen(config_->peer_listen,
                          static_cast<uint16_t>(config_->Self().peer_port + route().shard.value()));
 }

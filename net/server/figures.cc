@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "net/server/backend_snapshot.h"
 #include "net/server/loops.h"
 
 namespace paxosstore::net {

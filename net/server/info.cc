@@ -6,6 +6,8 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_replace.h"
+#include "core/replica/context/shard_stats.h"
+#include "net/server/backend_snapshot.h"
 #include "net/server/figures.h"
 #include "net/server/server_command.h"
 #include "net/server/status_text.h"

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 
+#include "core/replica/context/shard_stats.h"
 #include "net/server/core.h"
 
 namespace paxosstore::net {

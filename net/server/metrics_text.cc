@@ -3,6 +3,7 @@
 #include <map>
 #include <string_view>
 
+#include "net/server/backend_snapshot.h"
 #include "net/server/metric_fields.h"
 #include "net/server/metrics_page.h"
 #include "net/server/readiness.h"

@@ -4,6 +4,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "net/server/backend_snapshot.h"
 
 namespace paxosstore::net {
 

@@ -6,6 +6,9 @@
 
 #include "core/base/check.h"
 #include "core/cluster/declared_objects.h"
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
+#include "net/server/backend_snapshot.h"
 #include "net/server/batch_channel.h"
 #include "net/server/submit_all.h"
 

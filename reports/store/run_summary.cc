@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/replica/context/shard_stats.h"
 #include "reports/text_summary.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/code_points.h"

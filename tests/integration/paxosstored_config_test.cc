@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "core/replica/context/shard_options.h"
 #include "net/node/config.h"
 #include "net/system/real_system.h"
 
@@ -31,7 +32,7 @@ TEST(ConfigTest, LeastFileIsEnoughAndDefaultsAreThoseOfTheParts) {
   EXPECT_EQ(config->NodeIds(), (std::vector<NodeId>{NodeId(1), NodeId(2), NodeId(3)}));
   EXPECT_EQ(config->resp_listen, "a");
   EXPECT_EQ(config->shards, 1u);
-  EXPECT_EQ(config->shard.request_timeout, ShardOptions().request_timeout);
+  EXPECT_EQ(config->shard->request_timeout, ShardOptions().request_timeout);
   EXPECT_EQ(config->store.segment_bytes, storage::StoreOptions().segment_bytes);
   EXPECT_EQ(config->server.pipeline_max, net::ServerOptions().pipeline_max);
 }
@@ -39,7 +40,7 @@ TEST(ConfigTest, LeastFileIsEnoughAndDefaultsAreThoseOfTheParts) {
 TEST(ConfigTest, ReplicasWaitForASilentNodeAsLongAsConnectionsDo) {
   const auto timeout = [](const std::string& settings) {
     const ShardOptions shard =
-        ParseConfig(net::RealSystem(), kLeast + settings, "n", std::nullopt).value().shard;
+        *ParseConfig(net::RealSystem(), kLeast + settings, "n", std::nullopt).value().shard;
     return shard.heartbeat_every * shard.silent_heartbeats_max;
   };
   EXPECT_EQ(timeout(""), Seconds(5));
@@ -51,8 +52,8 @@ TEST(ConfigTest, TheSettingsThatArePrintedAreTheDefaults) {
   const auto least = ParseConfig(net::RealSystem(), kLeast, "n", std::nullopt);
   const auto config = ParseConfig(net::RealSystem(), kLeast + printed, "n", std::nullopt);
   ASSERT_TRUE(config.ok()) << config.status().message();
-  EXPECT_EQ(config->shard.resident_bytes_max, least->shard.resident_bytes_max);
-  EXPECT_EQ(config->shard.copy_bytes_per_second, least->shard.copy_bytes_per_second);
+  EXPECT_EQ(config->shard->resident_bytes_max, least->shard->resident_bytes_max);
+  EXPECT_EQ(config->shard->copy_bytes_per_second, least->shard->copy_bytes_per_second);
   EXPECT_EQ(config->store.free_bytes_min, least->store.free_bytes_min);
   EXPECT_EQ(config->engines.lsm.memtable_bytes, least->engines.lsm.memtable_bytes);
   EXPECT_EQ(config->engines.main_delta.all_deltas_bytes_max,
@@ -103,30 +104,30 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
   EXPECT_EQ(config->network.heartbeat_every, Milliseconds(20));
   EXPECT_EQ(config->network.silent_heartbeats_max, 9);
   EXPECT_EQ(config->network.outgoing.redial_max, Seconds(2));
-  EXPECT_EQ(config->shard.request_timeout, Seconds(5));
-  EXPECT_EQ(config->shard.resend_after, Milliseconds(6));
-  EXPECT_EQ(config->shard.backoff, Microseconds(70));
-  EXPECT_EQ(config->shard.settle_after, Milliseconds(8));
-  EXPECT_EQ(config->shard.anti_entropy_every, Milliseconds(9));
-  EXPECT_EQ(config->shard.anti_entropy_objects, 10u);
-  EXPECT_EQ(config->shard.queue_per_object_max, 11u);
-  EXPECT_EQ(config->shard.queue_total_max, 12u);
-  EXPECT_EQ(config->shard.batch_commands_max, 13u);
-  EXPECT_EQ(config->shard.bundle_items_max, 0u);
-  EXPECT_EQ(config->shard.resident_bytes_max, 7u << 20) << "of each shard";
-  EXPECT_EQ(config->shard.copy_bytes_per_second, 15u << 20);
-  EXPECT_EQ(config->shard.scrub_objects, 16u);
-  EXPECT_EQ(config->shard.compare_bytes, 17u << 10);
-  EXPECT_EQ(config->shard.inventory_rate, 19u);
-  EXPECT_EQ(config->shard.repair_slowdown_max, 21u);
-  EXPECT_EQ(config->shard.request_window, 20u);
-  EXPECT_EQ(config->shard.resident_objects_max, 21u);
-  EXPECT_EQ(config->shard.apply_after, Milliseconds(22));
-  EXPECT_EQ(config->shard.apply_entries_max, 23u);
-  EXPECT_EQ(config->shard.kept_entries, 24u);
-  EXPECT_EQ(config->shard.copies_max, 25u);
-  EXPECT_EQ(config->shard.read_elements_max, 28u);
-  EXPECT_EQ(config->shard.copy_piece_bytes, 26u << 10);
+  EXPECT_EQ(config->shard->request_timeout, Seconds(5));
+  EXPECT_EQ(config->shard->resend_after, Milliseconds(6));
+  EXPECT_EQ(config->shard->backoff, Microseconds(70));
+  EXPECT_EQ(config->shard->settle_after, Milliseconds(8));
+  EXPECT_EQ(config->shard->anti_entropy_every, Milliseconds(9));
+  EXPECT_EQ(config->shard->anti_entropy_objects, 10u);
+  EXPECT_EQ(config->shard->queue_per_object_max, 11u);
+  EXPECT_EQ(config->shard->queue_total_max, 12u);
+  EXPECT_EQ(config->shard->batch_commands_max, 13u);
+  EXPECT_EQ(config->shard->bundle_items_max, 0u);
+  EXPECT_EQ(config->shard->resident_bytes_max, 7u << 20) << "of each shard";
+  EXPECT_EQ(config->shard->copy_bytes_per_second, 15u << 20);
+  EXPECT_EQ(config->shard->scrub_objects, 16u);
+  EXPECT_EQ(config->shard->compare_bytes, 17u << 10);
+  EXPECT_EQ(config->shard->inventory_rate, 19u);
+  EXPECT_EQ(config->shard->repair_slowdown_max, 21u);
+  EXPECT_EQ(config->shard->request_window, 20u);
+  EXPECT_EQ(config->shard->resident_objects_max, 21u);
+  EXPECT_EQ(config->shard->apply_after, Milliseconds(22));
+  EXPECT_EQ(config->shard->apply_entries_max, 23u);
+  EXPECT_EQ(config->shard->kept_entries, 24u);
+  EXPECT_EQ(config->shard->copies_max, 25u);
+  EXPECT_EQ(config->shard->read_elements_max, 28u);
+  EXPECT_EQ(config->shard->copy_piece_bytes, 26u << 10);
   EXPECT_EQ(config->store.segment_bytes, 1u << 20);
   EXPECT_EQ(config->store.spare_segments, 1u);
   EXPECT_EQ(config->store.group_bytes_max, 64u << 10);

@@ -20,7 +20,9 @@
 
 #include "core/base/place.h"
 #include "core/model/whole_state.h"
+#include "core/replica/context/shard_stats.h"
 #include "net/asio/asio_executor.h"
+#include "net/server/backend_snapshot.h"
 #include "net/server/server.h"
 #include "net/system/real_system.h"
 #include "tests/net/loop_fixture.h"

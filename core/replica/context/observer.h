@@ -9,8 +9,8 @@
 
 #include "core/base/ids.h"
 #include "core/paxos/acceptor_state.h"
+#include "core/paxoslog/configuration.h"
 #include "core/paxoslog/generations.h"
-#include "core/paxoslog/object_log.h"
 
 namespace paxosstore {
 
@@ -69,11 +69,6 @@ class ShardObserver {
   // The operator has told the replica to accept a possible loss of data (Shard::Recover).
   virtual void OnLossAccepted() {}
 };
-
-// Reports to `observer` a log record of `object` that is about to be written: the new acceptor
-// state, and the ballot if the record begins an attempt. `log` is the object's log.
-void ObserveWrite(ShardObserver& observer, std::string_view object, const ObjectLog& log,
-                  const Effects::Write& write);
 
 }  // namespace paxosstore
 

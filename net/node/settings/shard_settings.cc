@@ -3,6 +3,7 @@
 #include <string>
 
 #include "core/messages/bundle.h"
+#include "core/replica/context/shard_options.h"
 
 namespace paxosstore::settings {
 namespace {

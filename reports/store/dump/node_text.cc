@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
+#include "core/replica/context/shard_stats.h"
 #include "reports/units.h"
 #include "sim/lib/disk/sim_disk.h"
 #include "sim/store/oracles/probe/aside.h"

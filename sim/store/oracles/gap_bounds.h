@@ -5,6 +5,7 @@
 
 #include <optional>
 
+#include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
 #include "core/runtime/time.h"
 

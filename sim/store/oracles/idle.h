@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "core/messages/message.h"
+#include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/traffic.h"

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
 #include "sim/lib/disk/sim_disk.h"
 #include "sim/lib/kernel/counts.h"

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/cluster/placement.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/runtime/clock.h"
 #include "core/runtime/disk.h"
 #include "core/runtime/executor.h"

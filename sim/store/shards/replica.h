@@ -15,6 +15,7 @@
 #include "core/messages/request.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/context/observer.h"
+#include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
 #include "core/wire/frame.h"

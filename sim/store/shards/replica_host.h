@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "core/elements/storage_engine.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
 #include "sim/lib/disk/sim_disk.h"
 #include "sim/lib/machines/simulation.h"

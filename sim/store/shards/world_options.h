@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
 #include "sim/lib/disk/sim_disk.h"
 #include "sim/lib/network/sim_network.h"

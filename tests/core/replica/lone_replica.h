@@ -15,6 +15,8 @@
 #include "core/messages/message.h"
 #include "core/replica/context/members.h"
 #include "core/replica/context/shard_core.h"
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/replica/objects/objects.h"
 #include "sim/lib/kernel/decisions.h"
 #include "sim/lib/kernel/sim_clock.h"

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
 #include "tests/core/replica/elements/copying_replica.h"
 
 namespace paxosstore {

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
 #include "core/replica/elements/element_digest.h"
 #include "tests/core/replica/elements/copying_replica.h"
 

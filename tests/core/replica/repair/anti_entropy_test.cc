@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "tests/core/replica/lone_replica.h"
 
 namespace paxosstore {

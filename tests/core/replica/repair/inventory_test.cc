@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
 #include "core/replica/objects/object_names.h"
 #include "tests/core/replica/lone_replica.h"
 

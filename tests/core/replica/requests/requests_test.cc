@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
 namespace paxosstore {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/strings/str_split.h"
+#include "core/replica/context/shard_options.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
 namespace paxosstore {

@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/backlog_limit.h"
 #include "sim/store/oracles/idle.h"
 #include "sim/store/oracles/traffic.h"

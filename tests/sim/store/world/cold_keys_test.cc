@@ -1,4 +1,5 @@
 // Requests for strings whose values are neither in the shard's memory nor in the page cache.
+#include "core/replica/context/shard_stats.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {

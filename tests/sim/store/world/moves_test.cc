@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"

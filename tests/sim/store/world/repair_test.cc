@@ -1,4 +1,5 @@
 // How fast a node repairs, and when it says that it is done.
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/shards/wire_size.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"

@@ -7,6 +7,7 @@
 
 #include "core/cluster/members_object.h"
 #include "core/paxoslog/default_object.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
