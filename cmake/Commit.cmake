@@ -1,10 +1,10 @@
-# paxosstore_commit(NAME TYPE SYMBOL): a STATIC or OBJECT library that defines `const char paxosstore::SYMBOL[]`: the commit of the
-# sources, with a + if they have uncommitted changes. Each build looks it up, and recompiles only if it has changed.
-function(paxosstore_commit name type symbol)
+# paxosstore_commit(NAME TYPE NAMESPACE SYMBOL FOLDER): a STATIC or OBJECT library that defines `const char NAMESPACE::SYMBOL[]`: the
+# commit of FOLDER, with a + if it has uncommitted changes. Each build looks it up, and recompiles only if it has changed.
+function(paxosstore_commit name type namespace symbol folder)
   set(out "${CMAKE_BINARY_DIR}/generated/${name}.cc")
   add_custom_target(${name}_lookup BYPRODUCTS "${out}"
-    COMMAND "${CMAKE_COMMAND}" "-DOUT=${out}" -DSYMBOL=${symbol} -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
-    WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}" VERBATIM)
+    COMMAND "${CMAKE_COMMAND}" "-DOUT=${out}" -DNAMESPACE=${namespace} -DSYMBOL=${symbol} -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
+    WORKING_DIRECTORY "${folder}" VERBATIM)
   add_library(${name} ${type} "${out}")
   add_dependencies(${name} ${name}_lookup)
 endfunction()
@@ -20,8 +20,8 @@ if(NOT commit)
   set(commit "unknown")
 endif()
 file(CONFIGURE OUTPUT "${OUT}" CONTENT "// Written by cmake/Commit.cmake.
-namespace paxosstore {
+namespace @NAMESPACE@ {
 extern const char @SYMBOL@[];
 const char @SYMBOL@[] = \"@commit@\";
-}  // namespace paxosstore
+}  // namespace @NAMESPACE@
 " @ONLY)

@@ -61,7 +61,7 @@ endif()
 
 # Every path of every translation unit is relative to the source root, so that equal sources give equal objects anywhere.
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
-include_directories("${CMAKE_SOURCE_DIR}")
+include_directories("${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/sim/include")
 
 # A static library does not wait for the libraries that it links.
 set(CMAKE_OPTIMIZE_DEPENDENCIES ON)

@@ -1,5 +1,5 @@
 # paxosstore_embed_text(OUT file.cc NAME symbol [SCRIPT] FILES a.js b.js...): a source file that defines
-# `const EmbeddedText paxosstore::reports::symbol` (reports/embedded_text.h), the files one after the other. It is written
+# `const EmbeddedText paxsim::reports::symbol` (sim/lib/reports/embedded_text.h), the files one after the other. It is written
 # anew whenever one of them changes. SCRIPT: the text is wrapped so that it means the same in HTML and in XML.
 function(paxosstore_embed_text)
   cmake_parse_arguments(E "SCRIPT" "OUT;NAME" "FILES" ${ARGN})
@@ -8,8 +8,8 @@ function(paxosstore_embed_text)
   add_custom_command(
     OUTPUT "${E_OUT}"
     COMMAND "${CMAKE_COMMAND}" "-DOUT=${E_OUT}" "-DNAME=${E_NAME}" "-DSCRIPT=${E_SCRIPT}" "-DFILES=${files}"
-      -P "${CMAKE_SOURCE_DIR}/cmake/EmbedText.cmake"
-    DEPENDS ${E_FILES} "${CMAKE_SOURCE_DIR}/cmake/EmbedText.cmake"
+      -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
+    DEPENDS ${E_FILES} "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
     VERBATIM)
 endfunction()
 
@@ -35,13 +35,13 @@ if(SCRIPT)
 endif()
 string(SHA256 hash "${text}")
 file(WRITE "${OUT}" "// Written by cmake/EmbedText.cmake.
-#include \"reports/embedded_text.h\"
+#include \"sim/lib/reports/embedded_text.h\"
 
 // Longer than compilers have to bear; ours do.
 #pragma GCC diagnostic ignored \"-Woverlength-strings\"
 
-namespace paxosstore::reports {
+namespace paxsim::reports {
 extern const EmbeddedText ${NAME};
 const EmbeddedText ${NAME} = {R\"embedded(${text})embedded\", \"${hash}\"};
-}  // namespace paxosstore::reports
+}  // namespace paxsim::reports
 ")

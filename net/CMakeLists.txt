@@ -6,7 +6,6 @@ add_subdirectory(tls)
 add_subdirectory(transport)
 add_subdirectory(server)
 add_subdirectory(client)
-add_subdirectory(console)
 add_subdirectory(node)
 add_subdirectory(admin)
 # The server answers /stopz with the code of `paxosctl health`, whose library is defined after its own.

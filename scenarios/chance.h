@@ -2,11 +2,13 @@
 #ifndef PAXOSSTORE_SCENARIOS_CHANCE_H_
 #define PAXOSSTORE_SCENARIOS_CHANCE_H_
 
+#include <paxsim/sim_random.h>
+
 #include <string>
 #include <string_view>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::scenarios {
 

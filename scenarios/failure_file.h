@@ -2,6 +2,9 @@
 #ifndef PAXOSSTORE_SCENARIOS_FAILURE_FILE_H_
 #define PAXOSSTORE_SCENARIOS_FAILURE_FILE_H_
 
+#include <paxsim/case.h>
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,15 +12,14 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/kernel/judge.h"
-#include "sim/lib/run/subject.h"
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
 
 inline constexpr char kFailureEnding[] = ".failure.textproto";
 
-// The contents of a stored failure: a sim::FailureCase (sim/lib/run/subject.h) of the store.
+// The contents of a stored failure: a sim::FailureCase (paxsim/case.h) of the store.
 struct FailureFile {
   sim::Scenario scenario;
   uint64_t seed = 0;

@@ -14,4 +14,4 @@ add_subdirectory(inspect)
 paxosstore_library(storage
   SOURCES open.cc stores.cc
   LINK storage_engines storage_bitcask storage_lsm storage_main_delta storage_entries storage_log core_elements
-    core_runtime)
+    core_base)

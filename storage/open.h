@@ -6,8 +6,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/entry_store.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/options.h"
 
 namespace paxosstore::storage {

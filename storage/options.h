@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore::storage {

@@ -7,7 +7,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/entry_store.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/engines/engine_options.h"
 #include "storage/engines/engine_set.h"
 #include "storage/options.h"

@@ -11,38 +11,9 @@
 #ifndef PAXOSSTORE_CORE_BASE_BUGGIFY_H_
 #define PAXOSSTORE_CORE_BASE_BUGGIFY_H_
 
-#include "core/base/named.h"
+#include "core/base/imports.h"
 
-namespace paxosstore {
-
-using BuggifyPoint = Named<struct BuggifyTag>;
-
-// Decides when a BUGGIFY point fires, that is, makes its rare but legal choice. The simulator
-// implements this interface deterministically.
-class BuggifySource {
- public:
-  // Returns whether the code at `point` should make its rare choice this time.
-  virtual bool Fires(BuggifyPoint point) = 0;
-  // Returns false if the BUGGIFY point is disabled for this whole simulation run.
-  virtual bool MayFire(BuggifyPoint) { return true; }
-
- protected:
-  ~BuggifySource() = default;
-};
-
-namespace internal_buggify {
-// The object that decides which BUGGIFY points fire in this thread's simulation run. If it is null,
-// no point fires.
-inline constinit thread_local BuggifySource* source = nullptr;
-inline bool Fires(BuggifyPoint point) {
-  return __builtin_expect(source != nullptr, 0) && source->Fires(point);
-}
-}  // namespace internal_buggify
-
-#define BUGGIFY(name)                     \
-  (::paxosstore::internal_buggify::Fires( \
-      ::paxosstore::NamedAfterConstant<::paxosstore::BuggifyPoint>(#name)))
-
-}  // namespace paxosstore
+#define BUGGIFY(name) \
+  (::paxsim::internal_buggify::Fires(::paxsim::NamedAfterConstant<::paxsim::BuggifyPoint>(#name)))
 
 #endif  // PAXOSSTORE_CORE_BASE_BUGGIFY_H_

@@ -6,8 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/base/mix_seed.h"
-#include "core/base/name_hash.h"
+#include "core/base/imports.h"
 #include "core/base/slots.h"
 
 namespace paxosstore {

@@ -18,7 +18,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/base/name_hash.h"
+#include "core/base/imports.h"
 
 namespace paxosstore {
 
@@ -32,7 +32,7 @@ consteval PlantedBug BugNamed(std::string_view name) { return PlantedBug{HashOfN
 namespace internal_planted_bug {
 // The planted bug that is switched on in this thread, or kNone. constinit avoids a wrapper function
 // around each use, whose result the undefined-behaviour sanitizer of g++ 12 wrongly takes for null.
-extern constinit thread_local PlantedBug active;
+inline constinit thread_local PlantedBug active = PlantedBug::kNone;
 
 // The per-thread state of one planted bug (a deliberate mistake that tests can switch on).
 struct BugState {

@@ -9,38 +9,14 @@
 #ifndef PAXOSSTORE_CORE_BASE_SOMETIMES_H_
 #define PAXOSSTORE_CORE_BASE_SOMETIMES_H_
 
-#include "core/base/named.h"
+#include "core/base/imports.h"
 
-namespace paxosstore {
-
-using RareBranch = Named<struct RareBranchTag>;
-
-// Receives the rare branches that the code reaches. The simulator implements this interface.
-class SometimesSink {
- public:
-  virtual void Reach(RareBranch branch) = 0;
-
- protected:
-  ~SometimesSink() = default;
-};
-
-namespace internal_sometimes {
-// The object that counts the rare branches of this thread. If it is null, nothing is counted.
-inline constinit thread_local SometimesSink* sink = nullptr;
-inline void Reach(RareBranch branch) {
-  if (sink != nullptr) sink->Reach(branch);
-}
-}  // namespace internal_sometimes
-
-#define SOMETIMES(name)                     \
-  (::paxosstore::internal_sometimes::Reach( \
-      ::paxosstore::NamedAfterConstant<::paxosstore::RareBranch>(#name)))
+#define SOMETIMES(name) \
+  (::paxsim::internal_sometimes::Reach(::paxsim::NamedAfterConstant<::paxsim::RareBranch>(#name)))
 // SOMETIMES_IF counts the point `name` if `condition` is true. Outside the simulator the condition
 // is not evaluated.
-#define SOMETIMES_IF(condition, name)                                                 \
-  (::paxosstore::internal_sometimes::sink != nullptr && (condition) ? SOMETIMES(name) \
-                                                                    : static_cast<void>(0))
-
-}  // namespace paxosstore
+#define SOMETIMES_IF(condition, name)                                             \
+  (::paxsim::internal_sometimes::sink != nullptr && (condition) ? SOMETIMES(name) \
+                                                                : static_cast<void>(0))
 
 #endif  // PAXOSSTORE_CORE_BASE_SOMETIMES_H_

@@ -23,11 +23,11 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "core/base/counter.h"
 #include "core/base/ids.h"
+#include "core/base/imports.h"
 #include "core/elements/element_batch.h"
 #include "core/elements/element_view.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

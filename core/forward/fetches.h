@@ -12,8 +12,7 @@
 #include <utility>
 
 #include "core/messages/message.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -8,7 +8,7 @@
 #include "core/base/sometimes.h"
 #include "core/forward/fetches.h"
 #include "core/replica/requests/change_watch.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

@@ -10,8 +10,7 @@
 #include "core/forward/probes.h"
 #include "core/messages/message.h"
 #include "core/peers/failure_detector.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

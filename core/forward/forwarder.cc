@@ -11,7 +11,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/forward/stop_notices.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

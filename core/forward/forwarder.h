@@ -41,10 +41,7 @@
 #include "core/replica/requests/object_listing.h"
 #include "core/replica/requests/waiting.h"
 #include "core/replica/shard.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

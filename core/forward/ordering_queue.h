@@ -11,8 +11,7 @@
 #include <utility>
 
 #include "core/messages/request.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -8,7 +8,7 @@
 
 #include "core/messages/message.h"
 #include "core/peers/failure_detector.h"
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

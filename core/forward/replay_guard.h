@@ -15,7 +15,7 @@
 #include <set>
 
 #include "core/messages/message.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -10,7 +10,7 @@
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
 #include "core/replica/context/shard_stats.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

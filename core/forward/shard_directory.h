@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "core/paxoslog/configuration.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

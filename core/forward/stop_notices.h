@@ -15,9 +15,7 @@
 #include <vector>
 
 #include "core/messages/message.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -14,8 +14,7 @@
 #include "core/messages/request.h"
 #include "core/paxos/paxos_message.h"
 #include "core/paxoslog/configuration.h"
-#include "core/runtime/network.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

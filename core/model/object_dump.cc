@@ -5,7 +5,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
-#include "core/base/mix_seed.h"
+#include "core/base/imports.h"
 #include "core/model/commands/families.h"
 #include "core/model/number.h"
 #include "core/model/rebuild.h"

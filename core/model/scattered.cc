@@ -5,7 +5,7 @@
 
 #include "absl/container/btree_set.h"
 #include "core/base/codec.h"
-#include "core/base/mix_seed.h"
+#include "core/base/imports.h"
 #include "core/base/place.h"
 
 namespace paxosstore::model {

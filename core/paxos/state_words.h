@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/base/name_hash.h"
+#include "core/base/imports.h"
 #include "core/paxos/acceptor_state.h"
 #include "core/paxos/group.h"
 #include "core/paxos/paxos_message.h"

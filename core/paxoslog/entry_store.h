@@ -23,7 +23,7 @@
 #include "core/paxoslog/generations.h"
 #include "core/paxoslog/row.h"
 #include "core/paxoslog/stored_objects.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

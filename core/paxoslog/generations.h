@@ -13,7 +13,7 @@
 #include "boost/container/flat_map.hpp"
 #include "core/base/ids.h"
 #include "core/paxoslog/configuration.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

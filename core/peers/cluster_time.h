@@ -22,7 +22,7 @@
 
 #include "boost/container/flat_map.hpp"
 #include "core/base/ids.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -23,8 +23,7 @@
 #include "core/base/ids.h"
 #include "core/cluster/placement.h"
 #include "core/peers/rtt_estimator.h"
-#include "core/runtime/backoff.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -20,7 +20,7 @@
 
 #include "core/base/ids.h"
 #include "core/messages/message.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -9,7 +9,7 @@
 #include <map>
 
 #include "core/base/ids.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

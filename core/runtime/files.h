@@ -7,7 +7,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/file_system.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore {
 

@@ -11,7 +11,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
-#include "net/console/progress_line.h"
+#include "core/runtime/console.h"
 
 namespace paxosstore::admin {
 namespace {

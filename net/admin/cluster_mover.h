@@ -7,7 +7,7 @@
 
 #include "absl/status/status.h"
 #include "core/cluster/layout.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "net/admin/cluster_view.h"
 
 namespace paxosstore::admin {

@@ -12,7 +12,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::admin {
 namespace {

@@ -2,7 +2,7 @@
 #ifndef PAXOSSTORE_NET_ADMIN_NO_EXECUTOR_H_
 #define PAXOSSTORE_NET_ADMIN_NO_EXECUTOR_H_
 
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::admin {
 

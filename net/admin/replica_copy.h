@@ -6,7 +6,7 @@
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "core/runtime/file_system.h"
+#include "core/runtime/system.h"
 #include "net/admin/no_executor.h"
 #include "storage/engines/engine_set.h"
 #include "storage/entries/log_entry_store.h"

@@ -25,9 +25,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/runtime/event_loop.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
+#include "core/runtime/system.h"
 #include "net/asio/asio_streams.h"
 
 namespace paxosstore::net {

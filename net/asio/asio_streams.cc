@@ -20,7 +20,7 @@
 #include <thread>
 #include <utility>
 
-#include "core/runtime/stream.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 namespace {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/runtime.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 

@@ -13,7 +13,7 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 namespace {

@@ -1,4 +1,4 @@
-// TlsContext and TlsSession (core/runtime/tls.h) by OpenSSL, through Boost.Asio.
+// TlsContext and TlsSession (paxsim/runtime/tls.h) by OpenSSL, through Boost.Asio.
 //
 // Sessions use TLS 1.2 or later, with forward secrecy and authenticated encryption. They are never
 // resumed or renegotiated, so each connection is verified against the current authorities.
@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "absl/status/statusor.h"
-#include "core/runtime/tls.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 

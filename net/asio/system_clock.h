@@ -2,7 +2,7 @@
 #ifndef PAXOSSTORE_NET_ASIO_SYSTEM_CLOCK_H_
 #define PAXOSSTORE_NET_ASIO_SYSTEM_CLOCK_H_
 
-#include "core/runtime/clock.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

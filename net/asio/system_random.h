@@ -6,7 +6,7 @@
 #include <array>
 #include <cstdint>
 
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

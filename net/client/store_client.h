@@ -24,8 +24,8 @@
 #include "absl/status/statusor.h"
 #include "core/messages/token_clock.h"
 #include "core/model/reply.h"
+#include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
-#include "core/runtime/time.h"
 
 namespace paxosstore {
 

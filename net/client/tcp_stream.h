@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "absl/status/status.h"
+#include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
-#include "core/runtime/time.h"
 
 namespace paxosstore::net {
 

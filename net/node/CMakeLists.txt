@@ -4,8 +4,8 @@ paxosstore_protobuf(net_node_config_proto config.proto)
 target_link_libraries(net_node_config_proto PUBLIC shard_proto)
 paxosstore_library(net_node_config
   SOURCES config.cc listen_check.cc secret_file.cc
-  LINK core_base core_files core_replica core_streams net_password_hash net_transport net_node_config_proto settings absl::strings)
-paxosstore_commit(net_node_commit STATIC kCommit)
+  LINK core_base core_files core_replica paxsim_endpoints net_password_hash net_transport net_node_config_proto settings absl::strings)
+paxosstore_commit(net_node_commit STATIC paxosstore kCommit "${PROJECT_SOURCE_DIR}")
 paxosstore_library(net_node_version SOURCES version.cc LINK storage_log net_node_commit)
 target_compile_definitions(net_node_version PUBLIC PAXOSSTORE_VERSION="${PROJECT_VERSION}")
 paxosstore_library(net_node_identity

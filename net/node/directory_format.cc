@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/base/status_macros.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 #include "net/node/data_identity.h"
 
 namespace paxosstore {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "net/node/config.h"
 #include "storage/log/format_negotiation.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore {
 

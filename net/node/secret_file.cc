@@ -7,7 +7,7 @@
 #include "absl/strings/str_split.h"
 #include "core/base/status_macros.h"
 #include "core/runtime/files.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore {
 namespace {

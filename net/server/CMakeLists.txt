@@ -1,4 +1,4 @@
-paxosstore_library(net_password_hash SOURCES password_hash.cc LINK core_streams absl::statusor crypt)
+paxosstore_library(net_password_hash SOURCES password_hash.cc LINK paxsim_endpoints absl::statusor crypt)
 paxosstore_library(net_server
   SOURCES admission.cc backup_commands.cc byte_queue.cc channel_commands.cc client_commands.cc cluster_commands.cc
     cluster_view.cc command_commands.cc command_guards.cc command_rights.cc command_stats.cc config_commands.cc connection.cc
@@ -8,5 +8,5 @@ paxosstore_library(net_server
     scan_cursor.cc script_cache.cc script_commands.cc server.cc server_command.cc server_command_table.cc slow_log.cc
     stop_check.cc submit_all.cc subscribers.cc subscriptions.cc transaction.cc transaction_commands.cc user_limits.cc users.cc
   SEPARATE figures.cc info.cc metrics_text.cc readiness.cc shard_backend.cc
-  LINK core_forward core_model core_replica core_streams net_password_hash net_resp net_transport storage_engines absl::btree
+  LINK core_forward core_model core_replica paxsim_endpoints net_password_hash net_resp net_transport storage_engines absl::btree
           absl::flat_hash_map absl::str_format absl::strings Boost::headers spdlog::spdlog)

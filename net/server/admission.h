@@ -22,8 +22,7 @@
 #include <cstdint>
 #include <deque>
 
-#include "core/runtime/executor.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "net/server/options.h"
 
 namespace paxosstore::net {

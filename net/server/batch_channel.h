@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "net/server/locked.h"
 
 namespace paxosstore::net {

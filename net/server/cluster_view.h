@@ -8,7 +8,7 @@
 
 #include "core/forward/replica_lifecycle.h"
 #include "core/paxos/group.h"
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "core/model/command.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/system.h"
 #include "net/resp/request_parser.h"
 #include "net/server/byte_queue.h"
 #include "net/server/core.h"

@@ -25,8 +25,7 @@
 
 #include "absl/container/btree_map.h"
 #include "core/base/ids.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "core/wire/relay_message.h"
 #include "net/server/core.h"
 #include "net/server/outbox.h"

@@ -6,7 +6,7 @@
 #include <mutex>
 #include <utility>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

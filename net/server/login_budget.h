@@ -16,7 +16,7 @@
 #include <optional>
 
 #include "absl/container/btree_map.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

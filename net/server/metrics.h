@@ -9,7 +9,7 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "core/runtime/event_loop.h"
+#include "core/runtime/system.h"
 #include "net/server/core.h"
 
 namespace paxosstore::net {

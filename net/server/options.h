@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/model/limits.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

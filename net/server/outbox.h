@@ -16,7 +16,7 @@
 #include <string_view>
 
 #include "core/base/ids.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "core/wire/relay_message.h"
 
 namespace paxosstore::net {

@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "net/server/inbox.h"
 #include "net/server/outbox.h"
 

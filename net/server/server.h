@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "core/runtime/event_loop.h"
 #include "core/runtime/system.h"
 #include "net/server/core.h"
 #include "net/server/metrics.h"

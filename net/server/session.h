@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "net/server/options.h"
 #include "net/server/transaction.h"
 

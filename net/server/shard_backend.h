@@ -10,7 +10,7 @@
 
 #include "core/cluster/placement.h"
 #include "core/replica/context/shard_options.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "net/server/backend.h"
 #include "net/server/reach.h"
 #include "net/transport/tcp_network.h"

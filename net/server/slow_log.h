@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
 #include "net/server/options.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/runtime/file_system.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 

@@ -17,9 +17,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/executor.h"
-#include "core/runtime/stream.h"
-#include "core/runtime/tls.h"
+#include "core/runtime/runtime.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::net {
 

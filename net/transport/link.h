@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/executor.h"
-#include "core/runtime/stream.h"
+#include "core/runtime/runtime.h"
+#include "core/runtime/system.h"
 #include "core/wire/codec.h"
 #include "core/wire/frame.h"
 #include "net/tls/tls_stream.h"

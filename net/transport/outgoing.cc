@@ -7,7 +7,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 #include "net/tls/node_tls.h"
 
 namespace paxosstore::net {

@@ -28,7 +28,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
 #include "net/transport/handshake.h"
 #include "net/transport/link.h"

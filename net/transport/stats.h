@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "core/base/counter.h"
+#include "core/base/imports.h"
 
 namespace paxosstore::net {
 

@@ -1,4 +1,4 @@
-// The Network (core/runtime/network.h) of one shard of a node, over TCP connections.
+// The Network (paxsim/runtime/network.h) of one shard of a node, over TCP connections.
 //
 // Shard s of a node listens on the node's peer port + s. Each pair of nodes has two connections,
 // one for each direction; the sender connects. A message is dropped if there is no connection, if
@@ -19,8 +19,7 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "core/runtime/network.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
 #include "net/transport/handshake.h"
 #include "net/transport/incoming.h"

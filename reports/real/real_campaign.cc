@@ -1,18 +1,19 @@
 #include "reports/real/real_campaign.h"
 
+#include <paxsim/campaign.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
 
 #include "absl/strings/str_join.h"
-#include "reports/campaign/outputs.h"
 #include "scenarios/writer.h"
 #include "sim/lib/campaign/digest.h"
-#include "sim/lib/campaign/one_run.h"
+#include "sim/lib/reports/campaign/outputs.h"
 #include "sim/store/run/subject/store_case.h"
 #include "sim/store/run/subject/store_catalogue.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 CampaignHeader HeaderOf(const NamedScenario& named, uint64_t first_seed, uint64_t seeds,
@@ -36,7 +37,7 @@ RealCampaign::RealCampaign(const NamedScenario& scenario, uint64_t first_seed, u
     : path_(scenario.path), builder_(HeaderOf(scenario, first_seed, seeds, command)) {}
 
 void RealCampaign::Add(const real::RealReport& report, const std::string& replay) {
-  reports::RunRecord run = RecordOf(report.run, report.run.seed, path_);
+  sim::RunRecord run = RecordOf(report.run, report.run.seed, path_);
   // An undecided run counts as a failure.
   if (!run.failure.has_value() && !report.undecided.empty()) {
     run.failure = sim::Failure{"undecided",
@@ -50,9 +51,9 @@ void RealCampaign::Add(const real::RealReport& report, const std::string& replay
   wall_ms_ += static_cast<uint64_t>(run.virtual_time.ns / 1'000'000);
 }
 
-void RealCampaign::AddWaits(const std::vector<reports::WaitRow>& waits) {
-  for (const reports::WaitRow& row : waits) {
-    const auto known = std::ranges::find(waits_, row.fault, &reports::WaitRow::fault);
+void RealCampaign::AddWaits(const std::vector<sim::WaitRow>& waits) {
+  for (const sim::WaitRow& row : waits) {
+    const auto known = std::ranges::find(waits_, row.fault, &sim::WaitRow::fault);
     if (known == waits_.end()) {
       waits_.push_back(row);
       continue;
@@ -75,4 +76,4 @@ absl::Status RealCampaign::Write(const std::string& folder, const std::string& c
   return WriteOutputs(report, folder);
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -7,11 +7,12 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "reports/campaign/report_builder.h"
+#include "sim/lib/reports/campaign/report_builder.h"
+#include "sim/store/library.h"
 #include "sim/store/real/run.h"
 #include "sim/store/run/subject/named_scenario.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 class RealCampaign {
  public:
@@ -26,14 +27,14 @@ class RealCampaign {
   [[nodiscard]] absl::Status Write(const std::string& folder, const std::string& commit) const;
 
  private:
-  void AddWaits(const std::vector<reports::WaitRow>& waits);
+  void AddWaits(const std::vector<sim::WaitRow>& waits);
 
   const std::string path_;
   ReportBuilder builder_;
-  std::vector<reports::WaitRow> waits_;
+  std::vector<sim::WaitRow> waits_;
   uint64_t wall_ms_ = 0;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_REPORTS_REAL_REAL_CAMPAIGN_H_

@@ -4,9 +4,9 @@
 
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
-#include "reports/text_summary.h"
+#include "sim/lib/reports/text_summary.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 double InSeconds(Duration duration) { return static_cast<double>(duration.ns) / 1e9; }
@@ -87,4 +87,4 @@ std::string Summary(const RealReport& report, const std::string& replay) {
          "; paxsim check with a larger --budget may decide\n";
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -6,11 +6,11 @@
 
 #include "sim/store/real/run.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // `replay` is the command that repeats the run.
 std::string Summary(const RealReport& report, const std::string& replay);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_REPORTS_REAL_SUMMARY_H_

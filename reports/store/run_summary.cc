@@ -5,7 +5,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/replica/context/shard_stats.h"
-#include "reports/text_summary.h"
+#include "sim/lib/reports/text_summary.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/faults/fault_table.h"

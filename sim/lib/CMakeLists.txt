@@ -3,14 +3,14 @@ find_library(PAXOSSTORE_BACKTRACE backtrace HINTS ${CMAKE_CXX_IMPLICIT_LINK_DIRE
 if(PAXOSSTORE_BACKTRACE)
   set(backtrace ${PAXOSSTORE_BACKTRACE})
 endif()
-paxosstore_library(sim_base
-  SOURCES disk/ext4_journal.cc disk/sim_disk.cc disk/sim_disk_crash.cc disk/sim_disk_damage.cc disk/sim_disk_directory.cc
-    disk/sim_disk_file.cc disk/sim_disk_pages.cc disk/sim_disk_remains.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
-    kernel/breakpoints.cc kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc
-    kernel/sim_clock.cc kernel/sim_executor.cc kernel/sim_random.cc kernel/stack.cc network/address_table.cc
-    network/sim_network.cc run/latency_bound.cc run/performance.cc
-  LINK core_runtime absl::btree absl::flat_hash_map absl::function_ref absl::inlined_vector absl::status absl::statusor
+paxosstore_library(paxsim_base
+  SOURCES disk/sim_disk.cc
+    disk/sim_disk_file.cc disk/sim_disk_remains.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
+    kernel/judge.cc kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_executor.cc kernel/sim_random.cc
+    network/sim_network.cc run/performance.cc
+  LINK paxsim_runtime absl::btree absl::flat_hash_map absl::function_ref absl::inlined_vector absl::status absl::statusor
     absl::strings absl::symbolize ${backtrace} paxosstore::isal)
+add_subdirectory(runtime)
 add_subdirectory(machines)
 add_subdirectory(streams)
 add_subdirectory(faults)
@@ -26,3 +26,6 @@ if(TARGET rapidcheck AND TARGET GTest::gtest)
 endif()
 add_subdirectory(os)
 add_subdirectory(campaign)
+add_subdirectory(reports)
+add_subdirectory(commands)
+add_subdirectory(package)

@@ -11,7 +11,7 @@
 #include <string_view>
 
 #include "core/elements/storage_engine.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/bitcask/directory.h"
 #include "storage/bitcask/hint_writer.h"
 #include "storage/bitcask/loader.h"

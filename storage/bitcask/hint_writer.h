@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "absl/container/btree_map.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/bitcask/hint.h"
 #include "storage/bitcask/log.h"
 

@@ -16,7 +16,7 @@
 
 #include "absl/container/btree_map.h"
 #include "absl/functional/any_invocable.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/bitcask/directory.h"
 #include "storage/bitcask/hint_writer.h"
 #include "storage/bitcask/log.h"

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::storage::engine_log {
 

@@ -19,7 +19,7 @@
 #include <utility>
 
 #include "absl/functional/any_invocable.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/engine_log/group.h"
 #include "storage/engine_log/segments.h"
 

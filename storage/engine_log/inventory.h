@@ -10,7 +10,7 @@
 
 #include "absl/container/btree_map.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/engine_log/format.h"
 #include "storage/engine_log/options.h"
 

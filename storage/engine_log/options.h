@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::storage::engine_log {
 

@@ -16,7 +16,7 @@
 
 #include "absl/container/btree_map.h"
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/engine_log/group.h"
 #include "storage/engine_log/inventory.h"
 #include "storage/log/alive.h"

@@ -17,7 +17,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/entries/directory.h"
 #include "storage/entries/hint_writer.h"
 #include "storage/log/alive.h"

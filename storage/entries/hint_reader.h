@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/entries/directory.h"
 #include "storage/log/log_recovery.h"
 

@@ -15,8 +15,7 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/entries/directory.h"
 #include "storage/entries/hint_format.h"
 #include "storage/log/alive.h"

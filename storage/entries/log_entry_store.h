@@ -13,7 +13,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/entry_store.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/entries/cleaner.h"
 #include "storage/entries/directory.h"
 #include "storage/entries/hint_writer.h"

@@ -10,7 +10,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/paxoslog/generations.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/log/format.h"
 #include "storage/log/log_end.h"

@@ -3,4 +3,4 @@ paxosstore_library(storage_log
     group_builder.cc group_reader.cc log_end.cc log_recovery.cc quarantine.cc record.cc salvage.cc
     segment_log.cc segment_reader.cc slot.cc slot_inventory.cc slot_pool.cc
     store_files.cc
-  LINK core_base core_paxos core_runtime Boost::headers absl::any_invocable absl::status absl::statusor absl::strings)
+  LINK core_base core_paxos Boost::headers absl::any_invocable absl::status absl::statusor absl::strings)

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::storage {
 

@@ -13,7 +13,7 @@
 #include <string_view>
 
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::storage {
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/format.h"
 #include "storage/log/record.h"
 #include "storage/log/slot.h"

@@ -10,7 +10,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/format.h"
 
 namespace paxosstore::storage {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/paxoslog/entry_store.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::storage {
 

@@ -27,8 +27,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/log/group_builder.h"
 #include "storage/log/log_recovery.h"

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/format.h"
 
 namespace paxosstore::storage {

@@ -16,7 +16,7 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/log/log_end.h"
 #include "storage/log/slot.h"

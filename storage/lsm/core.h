@@ -12,8 +12,7 @@
 
 #include "absl/container/btree_map.h"
 #include "core/elements/storage_engine.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/lsm/io_counters.h"
 #include "storage/lsm/manifest.h"

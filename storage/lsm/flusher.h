@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/lsm/core.h"
 #include "storage/lsm/merge_job.h"

@@ -12,8 +12,7 @@
 #include <deque>
 #include <memory>
 
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/lsm/io_counters.h"
 #include "storage/lsm/manifest_format.h"

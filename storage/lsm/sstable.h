@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/lru_cache.h"
 #include "storage/lsm/block.h"
 #include "storage/lsm/io_counters.h"

@@ -14,7 +14,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/lsm/block.h"
 #include "storage/lsm/io_counters.h"
 #include "storage/lsm/stored_block.h"

@@ -11,8 +11,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/engine_log/group_writer.h"
 #include "storage/main_delta/delta_recovery.h"
 #include "storage/main_delta/log_record.h"

@@ -13,7 +13,7 @@
 
 #include "absl/container/btree_map.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/engine_log/segments.h"
 #include "storage/main_delta/log_record.h"
 #include "storage/main_delta/options.h"

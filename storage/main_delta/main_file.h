@@ -9,7 +9,7 @@
 #include <string>
 
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/main_delta/format.h"
 
 namespace paxosstore::storage::main_delta {

@@ -13,7 +13,7 @@
 #include "absl/container/btree_map.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/main_delta/main_file.h"
 #include "storage/main_delta/options.h"

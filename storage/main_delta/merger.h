@@ -14,7 +14,7 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
 #include "storage/main_delta/delta_log.h"
 #include "storage/main_delta/main_store.h"

@@ -1,3 +1,3 @@
 paxosstore_library(storage_posix
   SOURCES posix_disk.cc posix_error.cc posix_file.cc read_threads.cc sync_threads.cc
-  LINK core_runtime absl::status absl::statusor Threads::Threads)
+  LINK core_base absl::status absl::statusor Threads::Threads)

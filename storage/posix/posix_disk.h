@@ -1,8 +1,8 @@
 // A shard's disk in production: one real folder. Reads and writes files with pread and pwrite, and
 // syncs them on separate threads (sync_threads.h). Asynchronous reads have their own threads.
 //
-// core/runtime/disk.h has the contract. All calls come from the shard's thread. Completions return
-// through the given executor, so its Post must be callable from any thread, as that of
+// paxsim/runtime/disk.h has the contract. All calls come from the shard's thread. Completions
+// return through the given executor, so its Post must be callable from any thread, as that of
 // net/asio/asio_executor.h is.
 //
 // Errors name the folder, the file and the system's reason.
@@ -16,8 +16,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::storage {
 

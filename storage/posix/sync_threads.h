@@ -16,8 +16,7 @@
 #include <thread>
 
 #include "absl/status/status.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 #include "storage/posix/posix_error.h"
 
 namespace paxosstore::storage {

@@ -1,4 +1,4 @@
-// What core/runtime/disk.h promises, asked of the simulated and the real disk alike. What a crash
+// What paxsim/runtime/disk.h promises, asked of the simulated and the real disk alike. What a crash
 // does is asked of the simulated one in tests/sim/disk/sim_disk_test.cc.
 #include <map>
 #include <string>

@@ -4,15 +4,17 @@
 #ifndef PAXOSSTORE_TESTS_CONFORMANCE_DISK_FIXTURES_H_
 #define PAXOSSTORE_TESTS_CONFORMANCE_DISK_FIXTURES_H_
 
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_executor.h>
+
 #include <filesystem>
 #include <memory>
 #include <string>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 #include "gtest/gtest.h"
 #include "net/asio/asio_executor.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/library.h"
 #include "storage/posix/posix_disk.h"
 
 namespace paxosstore {

@@ -1,5 +1,7 @@
-// What core/runtime/executor.h promises, asked of the simulated and the real executor alike; then
+// What paxsim/runtime/executor.h promises, asked of the simulated and the real executor alike; then
 // what only the real one promises: other threads and sockets.
+#include <paxsim/sim_executor.h>
+
 #include <boost/asio/post.hpp>
 #include <memory>
 #include <set>
@@ -9,7 +11,7 @@
 #include "gtest/gtest.h"
 #include "net/asio/asio_executor.h"
 #include "net/asio/system_clock.h"
-#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/library.h"
 
 namespace paxosstore {
 namespace {

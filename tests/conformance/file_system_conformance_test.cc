@@ -1,6 +1,8 @@
-// The contracts of core/runtime/file_system.h and files.h, for the real and the simulated machine.
+// The contracts of paxsim/runtime/file_system.h and files.h, for the real and the simulated
+// machine.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/computer.h>
 
 #include <cstdlib>
 #include <filesystem>
@@ -10,7 +12,7 @@
 
 #include "core/runtime/files.h"
 #include "net/system/real_system.h"
-#include "sim/lib/system/computer.h"
+#include "sim/store/library.h"
 
 namespace paxosstore {
 namespace {

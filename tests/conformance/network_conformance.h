@@ -1,4 +1,4 @@
-// What core/runtime/network.h promises, as a typed suite for any implementation.
+// What paxsim/runtime/network.h promises, as a typed suite for any implementation.
 //
 // To ask a further implementation, write tests/conformance/network_<name>_test.cc:
 //
@@ -28,7 +28,7 @@
 #include <map>
 #include <vector>
 
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 #include "gtest/gtest.h"
 
 namespace paxosstore {

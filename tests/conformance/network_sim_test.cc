@@ -1,8 +1,10 @@
 // The simulated network: conformance, then the faults that only it can commit.
+#include <paxsim/sim_network.h>
+
 #include <string>
 
 #include "absl/functional/function_ref.h"
-#include "sim/lib/network/sim_network.h"
+#include "sim/store/library.h"
 #include "tests/conformance/network_conformance.h"
 
 namespace paxosstore {

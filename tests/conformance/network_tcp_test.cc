@@ -1,5 +1,6 @@
 // The suite of network_conformance.h over real sockets on loopback.
 #include <gtest/gtest.h>
+#include <paxsim/sim_network.h>
 #include <spdlog/logger.h>
 #include <spdlog/sinks/null_sink.h>
 
@@ -15,7 +16,7 @@
 #include "net/asio/system_random.h"
 #include "net/system/real_system.h"
 #include "net/transport/tcp_network.h"
-#include "sim/lib/network/sim_network.h"
+#include "sim/store/library.h"
 #include "tests/conformance/network_conformance.h"
 
 namespace paxosstore {

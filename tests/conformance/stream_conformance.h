@@ -1,4 +1,4 @@
-// The contract of core/runtime/stream.h as a type-parameterized suite. To test an implementation,
+// The contract of paxsim/runtime/stream.h as a type-parameterized suite. To test an implementation,
 // instantiate the suite with a type that has this function, which calls `test` in a process:
 //
 //   static void Run(const std::function<void(System&)>& test);

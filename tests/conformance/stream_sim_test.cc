@@ -1,9 +1,10 @@
 // The suite of stream_conformance.h in a process of a simulated machine.
+#include <paxsim/computer.h>
+#include <paxsim/simulation.h>
+
 #include <functional>
 
-#include "sim/lib/machines/simulation.h"
-#include "sim/lib/system/computer.h"
-#include "sim/lib/system/sim_tls.h"
+#include "sim/store/library.h"
 #include "tests/conformance/stream_conformance.h"
 
 namespace paxosstore {

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "core/base/check.h"
-#include "core/runtime/tls.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore {
 

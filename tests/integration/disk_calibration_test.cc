@@ -8,7 +8,7 @@
 #include "sim/store/real/calibrate/play_sources.h"
 #include "sim/store/real/calibrate/volume.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 class DiskCalibrationTest : public testing::Test {
@@ -53,4 +53,4 @@ TEST_F(DiskCalibrationTest, ADiskThatLiesIsNoticed) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

@@ -5,7 +5,7 @@
 #include "sim/store/real/calibrate/link_trial.h"
 #include "sim/store/real/calibrate/possible_fates.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 PossibleFates FatesOf(const LinkFault& fault) {
@@ -43,4 +43,4 @@ TEST(LinkCalibrationTest, TheSimulatedNetworkDoesToMessagesWhatTcpDoes) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

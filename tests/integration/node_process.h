@@ -33,7 +33,7 @@ class NodeProcess {
 
  private:
   const int log_;  // the descriptor of a file in memory
-  paxsim::real::Process process_;
+  sim::real::Process process_;
 };
 
 // A cluster on loopback in a folder of its own, which is removed at the end.

@@ -5,7 +5,7 @@
 
 #include <functional>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "net/asio/asio_executor.h"
 
 namespace paxosstore::net {

@@ -1,7 +1,9 @@
-#include "reports/check_page.h"
+#include "sim/lib/reports/check_page.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

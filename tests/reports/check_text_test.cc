@@ -1,7 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reports/check_report.h"
+#include "sim/lib/reports/check_report.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

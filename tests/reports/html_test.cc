@@ -1,7 +1,9 @@
-#include "reports/html.h"
+#include "sim/lib/reports/html.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -1,6 +1,8 @@
-#include "reports/render.h"
+#include "sim/lib/reports/render.h"
 
 #include <gtest/gtest.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

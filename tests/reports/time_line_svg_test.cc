@@ -1,9 +1,11 @@
-#include "reports/time_line_svg.h"
+#include "sim/lib/reports/time_line_svg.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <regex>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -1,6 +1,8 @@
-#include "reports/units.h"
+#include "sim/lib/reports/units.h"
 
 #include <gtest/gtest.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

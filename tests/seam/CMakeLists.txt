@@ -1,6 +1,6 @@
 # The rules of the seam (DESIGN section "The seam") as tests: what the libraries ask the linker for, and what tools/lint says.
 set(deciding
-  core_base core_runtime core_paxos core_paxoslog core_model core_messages core_cluster core_peers core_replica
+  paxsim_runtime core_base core_paxos core_paxoslog core_model core_messages core_cluster core_peers core_replica
   core_elements
   storage storage_log storage_entries storage_engines storage_engine_log storage_bitcask storage_lsm storage_main_delta)
 set(libraries "")
@@ -15,7 +15,8 @@ endforeach()
 
 # Every library of net/ is checked, so that a new one cannot be forgotten. The exceptions are the adapters, and the client of
 # etcd, which only comparisons use.
-set(programs core_files core_forward core_streams core_units core_wire core_wire_proto storage_inspect paxosctl_program paxosstored_program)
+set(programs core_files core_forward paxsim_endpoints paxsim_progress_line paxsim_units
+  core_wire core_wire_proto storage_inspect paxosctl_program paxosstored_program)
 set(folders "${CMAKE_SOURCE_DIR}/net")
 while(folders)
   list(POP_FRONT folders folder)
@@ -42,6 +43,6 @@ endif()
 add_test(NAME seam_symbols_test
   COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/symbols_test.py"
           --compiler "${CMAKE_CXX_COMPILER}" --deciding ${libraries} --programs ${program_libraries}
-          --trusted $<TARGET_FILE:tools_command_line> ${node})
+          --trusted $<TARGET_FILE:paxsim_command_line> ${node})
 add_test(NAME seam_lint_test COMMAND Python3::Interpreter "${CMAKE_SOURCE_DIR}/tools/lint")
 set_tests_properties(seam_symbols_test seam_lint_test PROPERTIES LABELS "unit;seam" TIMEOUT ${SECONDS_120})

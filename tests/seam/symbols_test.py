@@ -75,7 +75,7 @@ class SymbolsTest(unittest.TestCase):
 
     def test_a_section_of_the_list_is_for_its_library_alone(self):
         program = '#include <cstdio>\nvoid f(int n) { fprintf(stderr, "%d", n); }'
-        self.assertEqual(symbols.forbidden([self.library_of("core_base", program)], ALLOWED), {})
+        self.assertEqual(symbols.forbidden([self.library_of("paxsim_runtime", program)], ALLOWED), {})
         self.assertIn("core_other", symbols.forbidden([self.library_of("core_other", program)], ALLOWED))
 
     def test_the_libraries_that_decide_reach_nothing_outside_the_seam(self):

@@ -4,7 +4,7 @@ add_subdirectory(lsm)
 add_subdirectory(main_delta)
 paxosstore_library(storage_machine
   SOURCES log_image.cc machine.cc model_run.cc
-  LINK storage sim_base)
+  LINK storage paxsim_base)
 
 paxosstore_test(storage_test
   SOURCES crash_rule_test.cc damage_test.cc entry_store_test.cc format_test.cc group_reader_test.cc hint_test.cc

@@ -1,12 +1,12 @@
 // Random writes, crashes and restarts beside a model: what was acknowledged is there, nothing is
 // invented, what was cut never comes back. RapidCheck's cases shrink; the seeded runs are longer.
 #include <gtest/gtest.h>
+#include <paxsim/sim_random.h>
 #include <rapidcheck/gtest.h>
 
 #include <tuple>
 #include <vector>
 
-#include "sim/lib/kernel/sim_random.h"
 #include "tests/nightly/nightly.h"
 #include "tests/storage/model_run.h"
 #include "tests/storage/random_commands.h"

@@ -1,6 +1,8 @@
 // What builds have written has to stay readable, and no format may change without a new number.
 // tests/data/formats/README.md tells what to do when this test fails.
 #include <gtest/gtest.h>
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_executor.h>
 
 #include <cstdio>
 #include <cstdlib>
@@ -11,8 +13,6 @@
 #include <string>
 
 #include "absl/strings/escaping.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/sim_executor.h"
 #include "sim/store/shards/small_engines.h"
 #include "storage/log/file_format.h"
 #include "storage/stores.h"

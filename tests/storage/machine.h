@@ -3,6 +3,9 @@
 #ifndef PAXOSSTORE_TESTS_STORAGE_MACHINE_H_
 #define PAXOSSTORE_TESTS_STORAGE_MACHINE_H_
 
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_executor.h>
+
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,8 +13,7 @@
 
 #include "absl/status/status.h"
 #include "core/paxoslog/entry_store.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/library.h"
 #include "storage/options.h"
 
 namespace paxosstore::storage {

@@ -4,6 +4,8 @@
 #define PAXOSSTORE_TESTS_STORAGE_PLANTED_BUG_HARNESS_H_
 
 #include <gtest/gtest.h>
+#include <paxsim/counts.h>
+#include <paxsim/sim_random.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -16,8 +18,7 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/lib/kernel/counts.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore {
 
@@ -45,9 +46,9 @@ class RandomChoices final : public BuggifySource {
  public:
   explicit RandomChoices(uint64_t seed)
       : active_(sim::SubSeed(seed, "active")), stream_(sim::SubSeed(seed, "buggify"), nullptr) {
-    internal_buggify::source = this;
+    paxsim::internal_buggify::source = this;
   }
-  ~RandomChoices() { internal_buggify::source = nullptr; }
+  ~RandomChoices() { paxsim::internal_buggify::source = nullptr; }
   bool Fires(BuggifyPoint point) override {
     if ((active_ >> (PositionOf(point) % 64) & 1) == 0) return false;
     const bool fires = stream_.Below(8) == 0;

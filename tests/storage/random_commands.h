@@ -2,9 +2,11 @@
 #ifndef PAXOSSTORE_TESTS_STORAGE_RANDOM_COMMANDS_H_
 #define PAXOSSTORE_TESTS_STORAGE_RANDOM_COMMANDS_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 #include "tests/storage/model_run.h"
 
 namespace paxosstore::storage {

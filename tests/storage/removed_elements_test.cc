@@ -11,7 +11,7 @@
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "core/base/check.h"
-#include "core/base/mix_seed.h"
+#include "core/base/imports.h"
 #include "core/model/command.h"
 #include "core/model/key_table.h"
 #include "storage/engines/engine_set.h"

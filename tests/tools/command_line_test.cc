@@ -1,6 +1,6 @@
-#include "tools/command_line/command_line.h"
-
 #include <gtest/gtest.h>
+
+#include "core/runtime/console.h"
 
 namespace paxosstore {
 namespace {

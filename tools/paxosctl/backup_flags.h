@@ -7,8 +7,8 @@
 #include <string>
 
 #include "absl/status/statusor.h"
+#include "core/runtime/console.h"
 #include "net/client/store_client.h"
-#include "tools/command_line/command_line.h"
 
 namespace paxosstore::admin {
 

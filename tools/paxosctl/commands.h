@@ -7,9 +7,9 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
-#include "core/runtime/disk.h"
+#include "core/runtime/console.h"
+#include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
-#include "tools/command_line/command_line.h"
 
 namespace paxosstore::admin {
 

@@ -14,6 +14,7 @@
 #include "absl/strings/str_format.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/runtime/console.h"
 #include "core/runtime/system.h"
 #include "core/wire/frame.h"
 #include "net/node/config.h"
@@ -24,7 +25,6 @@
 #include "net/server/password_hash.h"
 #include "net/tls/node_tls.h"
 #include "storage/log/file_format.h"
-#include "tools/command_line/command_line.h"
 
 namespace paxosstore {
 namespace {

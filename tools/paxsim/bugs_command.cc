@@ -11,6 +11,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
+#include "sim/lib/commands/campaign/flags.h"
 #include "sim/lib/os/replace_file.h"
 #include "sim/store/run/bugs/canary.h"
 #include "sim/store/run/bugs/document.h"
@@ -20,9 +21,8 @@
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/scenario_files.h"
 #include "tools/paxsim/store_subject.h"
-#include "tools/paxsim_commands/campaign/flags.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 // A change that gives every seed a new schedule also changes how many bugs a range of seeds finds.
@@ -255,4 +255,4 @@ void AddBugs(const CliCommand& app) {
   bugs.Runs([flags] { return Execute(*flags); });
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

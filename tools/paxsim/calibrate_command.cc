@@ -1,4 +1,5 @@
 // paxsim calibrate: checks whether the simulated disk and links behave as badly as real ones.
+#include <paxsim/os.h>
 #include <unistd.h>
 
 #include <cstdio>
@@ -7,8 +8,7 @@
 #include <vector>
 
 #include "absl/strings/str_format.h"
-#include "net/console/progress_line.h"
-#include "sim/lib/os/host.h"
+#include "core/runtime/console.h"
 #include "sim/store/real/calibrate/disk_calibration.h"
 #include "sim/store/real/calibrate/link_trial.h"
 #include "sim/store/real/calibrate/play_sources.h"
@@ -16,7 +16,7 @@
 #include "sim/store/real/calibrate/volume.h"
 #include "tools/paxsim/commands.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 namespace fs = std::filesystem;
@@ -170,4 +170,4 @@ void AddCalibrate(const CliCommand& app) {
   calibrate.Runs([flags] { return Calibrate(*flags); });
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -17,20 +17,20 @@
 
 #include "absl/status/statusor.h"
 #include "core/base/status_macros.h"
-#include "reports/check_page.h"
-#include "reports/check_report.h"
 #include "sim/lib/check/formats/edn.h"
 #include "sim/lib/check/formats/formats.h"
 #include "sim/lib/check/register_check.h"
 #include "sim/lib/check/register_evidence.h"
 #include "sim/lib/check/register_steps.h"
+#include "sim/lib/commands/campaign/flags.h"
+#include "sim/lib/commands/version.h"
+#include "sim/lib/reports/check_page.h"
+#include "sim/lib/reports/check_report.h"
 #include "sim/store/model/history/file/history_file.h"
 #include "sim/store/model/history/linearizability.h"
 #include "tools/paxsim/commands.h"
-#include "tools/paxsim_commands/campaign/flags.h"
-#include "tools/paxsim_commands/version.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 struct CheckFlags {
@@ -77,8 +77,8 @@ absl::StatusOr<std::string> ReadWhole(const std::string& path) {
   return text.str();
 }
 
-reports::CheckedKey Judge(sim::RegisterHistories& histories, size_t which,
-                          const CheckFlags& flags) {
+reports::CheckedKey JudgeKey(sim::RegisterHistories& histories, size_t which,
+                             const CheckFlags& flags) {
   const sim::RegisterHistory& history = histories.keys[which];
   const sim::RegisterVerdict decided =
       sim::CheckRegister(history.operations, &histories.values, flags.budget);
@@ -158,14 +158,14 @@ absl::StatusOr<HistoryToCheck> ReadRegisters(const CheckFlags& flags) {
   HistoryToCheck history;
   for (size_t i = 0; i < histories->keys.size(); ++i) {
     history.keys.push_back(
-        {[=] { return Judge(*histories, i, flags); },
+        {[=] { return JudgeKey(*histories, i, flags); },
          [=] { return EvidenceOfRegister(histories->keys[i].operations, &histories->values); },
          [=](uint64_t start) { return LinesOfOperation(*text, histories->keys[i], start); }});
   }
   return history;
 }
 
-reports::CheckedKey Judge(const sim::ObjectHistory& object, const CheckFlags& flags) {
+reports::CheckedKey JudgeKey(const sim::ObjectHistory& object, const CheckFlags& flags) {
   sim::CheckOptions options;
   options.search_budget = flags.budget;
   options.use_versions = !flags.ignore_versions;
@@ -199,7 +199,7 @@ absl::StatusOr<HistoryToCheck> ReadStore(const CheckFlags& flags) {
   history.about = "scenario " + recorded->scenario + ", seed " + std::to_string(recorded->seed);
   for (size_t i = 0; i < recorded->objects.size(); ++i) {
     history.keys.push_back(
-        {[recorded, i, flags] { return Judge(recorded->objects[i], flags); },
+        {[recorded, i, flags] { return JudgeKey(recorded->objects[i], flags); },
          [recorded, i] {
            return sim::FindEvidence(recorded->objects[i].operations, kEvidenceBudget);
          },
@@ -259,7 +259,7 @@ reports::CheckedKey CheckKey(const KeyToCheck& to_check, Clock::time_point deadl
 
 int ExitCode(sim::Verdict verdict) {
   if (verdict == sim::Verdict::kLinearizable) return kPassed;
-  return verdict == sim::Verdict::kViolation ? kFailureFound : kUndecided;
+  return verdict == sim::Verdict::kViolation ? kFailureFound : kNoVerdict;
 }
 
 // Returns an error message if the flags contradict each other, and otherwise an empty string.
@@ -336,4 +336,4 @@ void AddCheck(const CliCommand& app) {
   check.Runs([flags] { return Execute(*flags); });
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -1,4 +1,4 @@
-// The commands that the store adds to those of tools/paxsim_commands. Each has its own file and
+// The commands that the store adds to those of sim/lib/commands. Each has its own file and
 // adds itself to the command line.
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_
@@ -6,12 +6,13 @@
 #include <optional>
 #include <string>
 
+#include "core/runtime/console.h"
+#include "sim/lib/commands/commands.h"
+#include "sim/lib/commands/trace_output.h"
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
-#include "tools/command_line/command_line.h"
-#include "tools/paxsim_commands/commands.h"
-#include "tools/paxsim_commands/trace_output.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // `program` is the name of this program in the commands that it prints.
 void AddReal(const CliCommand& app, const std::string& program);
@@ -32,6 +33,6 @@ absl::Status RequirePlantedBugs(const std::string& source);
 // `source` is the prefix of the error message.
 std::optional<int> SwitchBugOn(const std::string& bug, const std::string& source);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_COMMANDS_H_

@@ -1,13 +1,14 @@
 #include "tools/paxsim/dump_output.h"
 
+#include <paxsim/check_guard.h>
+#include <paxsim/story_text.h>
+
 #include <cstdio>
 
 #include "absl/strings/numbers.h"
 #include "reports/store/dump/node_text.h"
-#include "sim/lib/kernel/check_guard.h"
-#include "sim/lib/trace/story_text.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 void DumpOutput::AddTo(const CliCommand& command) {
   command.Text(
@@ -55,4 +56,4 @@ void DumpOutput::LookAt(sim::World& world) {
   }
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

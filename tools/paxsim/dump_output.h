@@ -7,10 +7,10 @@
 #include <map>
 #include <string>
 
+#include "core/runtime/console.h"
 #include "sim/store/run/run.h"
-#include "tools/command_line/command_line.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 class DumpOutput {
  public:
@@ -31,6 +31,6 @@ class DumpOutput {
   std::map<NodeId, std::string> states_;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_DUMP_OUTPUT_H_

@@ -1,18 +1,19 @@
 // paxsim explore: runs every schedule of a small world.
+#include <paxsim/os.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <memory>
 #include <string>
 
 #include "absl/strings/str_format.h"
-#include "net/console/progress_line.h"
-#include "reports/units.h"
+#include "core/runtime/console.h"
 #include "scenarios/schedule_file.h"
-#include "sim/lib/os/host.h"
+#include "sim/lib/reports/units.h"
 #include "sim/store/explore/explorer.h"
 #include "tools/paxsim/commands.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 struct ExploreFlags {
@@ -83,7 +84,7 @@ int Execute(const ExploreFlags& flags, const std::string& program) {
     std::printf("An omitted state may violate this: %s: %s\n", found.suspected->oracle.c_str(),
                 found.suspected->what.c_str());
   }
-  return kUndecided;
+  return kNoVerdict;
 }
 
 }  // namespace
@@ -165,4 +166,4 @@ void AddExplore(const CliCommand& app, const std::string& program) {
   explore.Runs([flags, program] { return Execute(*flags, program); });
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -5,7 +5,7 @@
 #include "absl/strings/numbers.h"
 #include "sim/store/oracles/ledger.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 void AddGuestFlags(const CliCommand& command, std::vector<std::string>* flags) {
   command.Texts("--guest", flags,
@@ -33,4 +33,4 @@ absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guest
   return absl::OkStatus();
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

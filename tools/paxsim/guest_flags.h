@@ -10,7 +10,7 @@
 #include "sim/store/shards/guest/guests.h"
 #include "tools/paxsim/commands.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // Adds --guest to `command`. Each value, NODE=BINARY or all=BINARY, names the binary that runs a
 // simulated node in a separate process.
@@ -19,6 +19,6 @@ void AddGuestFlags(const CliCommand& command, std::vector<std::string>* flags);
 // names the invalid value and says what is wrong with it.
 [[nodiscard]] absl::Status SetGuests(const std::vector<std::string>& flags, sim::Guests* guests);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_GUEST_FLAGS_H_

@@ -7,7 +7,7 @@
 #include "sim/store/model/history/file/history_file.h"
 #include "tools/paxsim/commands.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 absl::StatusOr<sim::Exported> InFormat(const std::string& format,
@@ -58,4 +58,4 @@ bool WriteHistoryTo(const HistoryFlags& flags, const sim::RecordedHistory& histo
   return false;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "core/runtime/console.h"
 #include "sim/store/model/history/recorded_history.h"
-#include "tools/command_line/command_line.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 struct HistoryFlags {
   std::string path;  // The file to write the history to; empty if none was requested.
@@ -23,6 +23,6 @@ void AddHistoryFlags(const CliCommand& run, HistoryFlags* flags);
 // cannot express the history, prints the reason to standard error and returns false.
 [[nodiscard]] bool WriteHistoryTo(const HistoryFlags& flags, const sim::RecordedHistory& history);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_HISTORY_OUTPUT_H_

@@ -16,7 +16,7 @@ const char* malloc_conf = "dirty_decay_ms:-1,muzzy_decay_ms:-1,thp:always,metada
 }
 
 int main(int argc, char** argv) {
-  using namespace paxosstore::paxsim;
+  using namespace paxosstore::sim;
   paxosstore::CommandLine line(
       "Runs a cluster of the store in one thread and in virtual time. A seed decides all faults.\n"
       "Oracles check that the store keeps its promises.",
@@ -26,7 +26,7 @@ int main(int argc, char** argv) {
   };
   paxosstore::sim::SetNodePrograms({paxosstored, paxosstore::admin::RunPaxosctl});
   StoreHooks hooks(argv[0]);
-  const Program program{argv[0], &hooks.subject(), &hooks};
+  const CommandContext program{argv[0], &hooks.subject(), &hooks};
   AddRun(line, program);
   AddReal(line, argv[0]);
   AddCalibrate(line);

@@ -1,4 +1,6 @@
 // paxsim real: the workload and the faults of a scenario, with real nodes.
+#include <paxsim/os.h>
+
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -7,18 +9,17 @@
 #include <string>
 #include <system_error>
 
-#include "reports/campaign/outputs.h"
 #include "reports/real/real_campaign.h"
 #include "reports/real/summary.h"
-#include "sim/lib/os/program.h"
+#include "sim/lib/commands/version.h"
+#include "sim/lib/reports/campaign/outputs.h"
 #include "sim/store/real/machines.h"
 #include "sim/store/real/run.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/history_output.h"
 #include "tools/paxsim/scenario_files.h"
-#include "tools/paxsim_commands/version.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 namespace fs = std::filesystem;
@@ -78,7 +79,7 @@ std::string RepeatCommand(const std::string& program, const std::string& path,
 
 int ExitCode(const real::RealReport& report) {
   if (report.run.failure.has_value()) return kFailureFound;
-  return report.undecided.empty() ? kPassed : kUndecided;
+  return report.undecided.empty() ? kPassed : kNoVerdict;
 }
 
 int GiveUp(const absl::Status& why) {
@@ -148,7 +149,7 @@ int Execute(RealFlags& flags, const std::string& program) {
     const std::string repeat = RepeatCommand(program, named->path, flags);
     const int code = RunSeed(flags, *named, repeat, &campaign);
     if (worst != kFailureFound && code != kPassed) worst = code;
-    if (code == kBadUsage || code > kUndecided) break;
+    if (code == kBadUsage || code > kNoVerdict) break;
   }
   const int written = flags.out.empty() ? kPassed : WriteReport(flags, campaign);
   return worst == kPassed ? written : worst;
@@ -190,4 +191,4 @@ void AddReal(const CliCommand& app, const std::string& program) {
   real.Runs([flags, program] { return Execute(*flags, program); });
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -1,5 +1,7 @@
 #include "tools/paxsim/scenario_files.h"
 
+#include <paxsim/os.h>
+
 #include <filesystem>
 #include <optional>
 #include <system_error>
@@ -7,9 +9,8 @@
 
 #include "core/base/status_macros.h"
 #include "scenarios/loader.h"
-#include "sim/lib/os/program.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 // Returns the folder of the scenarios that a package has installed with this program, if there is
@@ -67,4 +68,4 @@ absl::StatusOr<std::vector<NamedScenario>> ReadScenarios(const std::vector<std::
   return scenarios;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

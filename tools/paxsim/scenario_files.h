@@ -8,7 +8,7 @@
 #include "absl/status/statusor.h"
 #include "sim/store/run/subject/named_scenario.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // Loads one scenario. `name` is a path, or the name of a built-in scenario.
 absl::StatusOr<NamedScenario> ReadScenario(const std::string& name);
@@ -17,6 +17,6 @@ absl::StatusOr<NamedScenario> ReadScenario(const std::string& name);
 // scenario. If `names` is empty, returns all built-in scenarios.
 absl::StatusOr<std::vector<NamedScenario>> ReadScenarios(const std::vector<std::string>& names);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_SCENARIO_FILES_H_

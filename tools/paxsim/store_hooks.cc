@@ -17,7 +17,7 @@
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/scenario_files.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 constexpr char kBuggifyHelp[] = "Chance that each rare but legal choice is enabled, such as 25%";
@@ -164,4 +164,4 @@ std::optional<int> StoreHooks::ShrinkOtherFile(const std::string& file) {
                 ": `explore` has already removed every move that the schedule does not need");
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

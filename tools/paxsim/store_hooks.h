@@ -9,15 +9,16 @@
 #include <utility>
 #include <vector>
 
+#include "sim/lib/commands/hooks.h"
+#include "sim/store/library.h"
 #include "sim/store/run/bugs/canary.h"
 #include "sim/store/run/planted.h"
 #include "tools/paxsim/commands.h"
 #include "tools/paxsim/dump_output.h"
 #include "tools/paxsim/history_output.h"
 #include "tools/paxsim/store_subject.h"
-#include "tools/paxsim_commands/hooks.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // A process executes one command, so the commands share the variables of their flags.
 class StoreHooks final : public CommandHooks {
@@ -57,6 +58,6 @@ class StoreHooks final : public CommandHooks {
   std::optional<sim::RecordedHistory> history_;  // of the run of Show, if --history was given
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_STORE_HOOKS_H_

@@ -12,7 +12,7 @@
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/scenario_files.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 // The guests start at the first run, so each worker process of a campaign gets its own.
@@ -82,4 +82,4 @@ absl::StatusOr<sim::FailureCase> StoreSubject::ParseFailure(std::string_view tex
                           read.robustness};
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

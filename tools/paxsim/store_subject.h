@@ -2,14 +2,16 @@
 #ifndef PAXOSSTORE_TOOLS_PAXSIM_STORE_SUBJECT_H_
 #define PAXOSSTORE_TOOLS_PAXSIM_STORE_SUBJECT_H_
 
+#include <paxsim/case.h>
+
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "sim/lib/run/subject.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // The values of the flags that change every run of a scenario. An empty value changes nothing.
 struct CaseFlags {
@@ -40,6 +42,6 @@ class StoreSubject final : public sim::Subject {
   CaseFlags flags_;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TOOLS_PAXSIM_STORE_SUBJECT_H_

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/mix_seed.h"
+#include "core/base/imports.h"
 #include "core/model/collection.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"

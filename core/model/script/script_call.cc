@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/mix_seed.h"
+#include "core/base/imports.h"
 #include "core/base/object_of_key.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"

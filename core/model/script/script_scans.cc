@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/mix_seed.h"
-#include "core/base/name_hash.h"
+#include "core/base/imports.h"
 #include "core/model/collection.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"

@@ -4,8 +4,7 @@
 #include <bit>
 
 #include "core/base/codec.h"
-#include "core/base/mix_seed.h"
-#include "core/base/name_hash.h"
+#include "core/base/imports.h"
 
 namespace paxosstore::model {
 namespace {

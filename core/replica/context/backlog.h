@@ -14,7 +14,7 @@
 #include "core/elements/element_batch.h"
 #include "core/messages/message.h"
 #include "core/paxoslog/entry_store.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -6,7 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

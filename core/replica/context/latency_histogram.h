@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <numeric>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -9,7 +9,7 @@
 #include "core/messages/message.h"
 #include "core/model/object_state.h"
 #include "core/peers/cluster_time.h"
-#include "core/runtime/clock.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -9,10 +9,7 @@
 #include "core/elements/storage_engine.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/context/observer.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -8,7 +8,7 @@
 
 #include "core/messages/message.h"
 #include "core/model/limits.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/base/counter.h"
 #include "core/base/ids.h"
+#include "core/base/imports.h"
 
 namespace paxosstore {
 

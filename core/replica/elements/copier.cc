@@ -10,7 +10,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/elements/held_entries.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

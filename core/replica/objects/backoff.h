@@ -4,7 +4,7 @@
 
 #include "core/replica/context/shard_options.h"
 #include "core/replica/objects/object.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -19,7 +19,7 @@
 #include "core/replica/objects/op.h"
 #include "core/replica/objects/sent_values.h"
 #include "core/replica/protocol/object_protocol.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

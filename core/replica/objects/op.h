@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/messages/request.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -4,7 +4,7 @@
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_PLANTED_JITTER_H_
 
 #include "core/replica/objects/object.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

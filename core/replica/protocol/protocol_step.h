@@ -9,7 +9,7 @@
 
 #include "absl/container/inlined_vector.h"
 #include "core/paxoslog/object_log.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -8,7 +8,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/replica/objects/backoff.h"
-#include "core/runtime/backoff.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

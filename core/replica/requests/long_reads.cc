@@ -1,11 +1,12 @@
 #include "core/replica/requests/long_reads.h"
 
+#include <paxsim/runtime/fiber.h>
+
 #include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "core/base/check.h"
-#include "core/base/fiber.h"
 #include "core/base/sometimes.h"
 #include "core/replica/requests/evaluator.h"
 
@@ -26,7 +27,7 @@ constexpr uint32_t kPieces = 4;
 
 class LongReads::Read final : public ReadPace {
  public:
-  Read(const Object& object, ShardCore* core, FiberStackPtr stack, OpPtr its_op)
+  Read(const Object& object, ShardCore* core, paxsim::FiberStackPtr stack, OpPtr its_op)
       : op(std::move(its_op)),
         name(object.name),
         version(object.log().chosen()),
@@ -53,7 +54,7 @@ class LongReads::Read final : public ReadPace {
   }
   const ElementOverlay& elements() const { return elements_; }
   // REQUIRES: the last piece has been evaluated.
-  FiberStackPtr TakeStack() { return fiber_.TakeStack(); }
+  paxsim::FiberStackPtr TakeStack() { return fiber_.TakeStack(); }
 
   OpPtr op;
   const std::string name;
@@ -75,7 +76,7 @@ class LongReads::Read final : public ReadPace {
   const std::unique_ptr<ElementView> view_;
   ElementOverlay elements_;
   bool given_up_ = false;
-  Fiber fiber_;
+  paxsim::Fiber fiber_;
 };
 
 LongReads::LongReads(ShardCore* core, Objects* objects, RequestQueue* queue)

@@ -4,10 +4,11 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_LONG_READS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_LONG_READS_H_
 
+#include <paxsim/runtime/fiber.h>
+
 #include <deque>
 #include <memory>
 
-#include "core/base/fiber.h"
 #include "core/replica/objects/objects.h"
 #include "core/replica/requests/request_queue.h"
 
@@ -45,7 +46,7 @@ class LongReads {
   RequestQueue* queue_;
   std::deque<std::unique_ptr<Read>> reads_;
   // The fiber stack of the last finished read, kept so that the next read need not allocate one.
-  FiberStackPtr spare_stack_;
+  paxsim::FiberStackPtr spare_stack_;
   bool posted_ = false;
 };
 

@@ -17,8 +17,7 @@
 #include "core/messages/message.h"
 #include "core/messages/object_page.h"
 #include "core/paxos/group.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/check.h"
 #include "core/base/decision.h"
-#include "core/base/name_hash.h"
+#include "core/base/imports.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/model/command_table.h"

@@ -31,8 +31,7 @@
 #include "core/messages/request.h"
 #include "core/model/command.h"
 #include "core/replica/requests/waiting_order.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

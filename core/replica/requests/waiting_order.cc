@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/base/mix_seed.h"
+#include "core/base/imports.h"
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {

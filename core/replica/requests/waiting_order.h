@@ -20,8 +20,7 @@
 
 #include "core/cluster/route.h"
 #include "core/messages/message.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/network.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

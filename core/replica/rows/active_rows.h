@@ -14,7 +14,7 @@
 #include "core/paxos/group.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/objects/op.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

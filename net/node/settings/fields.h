@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "google/protobuf/message.h"
 #include "google/protobuf/text_format.h"
 

@@ -1,17 +1,19 @@
-// The notation of durations and sizes in settings, which is that of core/runtime/units.h.
+// The notation of durations and sizes in settings, which is that of paxsim/runtime/units.h.
 #ifndef PAXOSSTORE_NET_NODE_SETTINGS_UNITS_H_
 #define PAXOSSTORE_NET_NODE_SETTINGS_UNITS_H_
 
-#include "core/runtime/units.h"
+#include <paxsim/runtime/units.h>
+
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::settings {
 
-using units::Decimal;
-using units::DurationText;
-using units::ParseDuration;
-using units::ParseSize;
-using units::SizeText;
-using units::TakeDecimal;
+using paxsim::units::Decimal;
+using paxsim::units::DurationText;
+using paxsim::units::ParseDuration;
+using paxsim::units::ParseSize;
+using paxsim::units::SizeText;
+using paxsim::units::TakeDecimal;
 
 }  // namespace paxosstore::settings
 

@@ -1,5 +1,7 @@
 #include "reports/store/dump/node_text.h"
 
+#include <paxsim/sim_disk.h>
+
 #include <optional>
 #include <set>
 #include <string>
@@ -7,8 +9,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/replica/context/shard_stats.h"
-#include "reports/units.h"
-#include "sim/lib/disk/sim_disk.h"
+#include "sim/lib/reports/units.h"
 #include "sim/store/oracles/probe/aside.h"
 #include "sim/store/oracles/probe/crash_image.h"
 #include "sim/store/oracles/probe/image_recovery.h"

@@ -10,8 +10,8 @@
 //   if (PAXSIM_BUGGIFY("tiny batch")) n = 1; true by chance in some runs, until the faults end
 //   PAXSIM_COUNT("elections", 1);            adds to a counter that reports show
 //   PAXSIM_LOG("votes for %d", id);          records a decision for the story, formatted by printf
-#ifndef PAXOSSTORE_SIM_INCLUDE_PAXSIM_CHECK_H_
-#define PAXOSSTORE_SIM_INCLUDE_PAXSIM_CHECK_H_
+#ifndef PAXSIM_CHECK_H_
+#define PAXSIM_CHECK_H_
 
 #include <assert.h>
 #include <stdint.h>
@@ -51,4 +51,4 @@ __attribute__((format(printf, 3, 4))) void paxsim_log(const char* file, int line
 #define PAXSIM_LOG(...) ((void)0)
 #endif
 
-#endif  // PAXOSSTORE_SIM_INCLUDE_PAXSIM_CHECK_H_
+#endif  // PAXSIM_CHECK_H_

@@ -5,12 +5,12 @@
 //   sim.Faults({Crashes(), CrashesAt(milestones::kCallsIo)});
 //
 // sim/lib/posix/README.md lists the calls that are simulated.
-#ifndef PAXOSSTORE_SIM_INCLUDE_PAXSIM_POSIX_H_
-#define PAXOSSTORE_SIM_INCLUDE_PAXSIM_POSIX_H_
+#ifndef PAXSIM_POSIX_H_
+#define PAXSIM_POSIX_H_
+
+#include <paxsim/process.h>
 
 #include <string>
-
-#include "sim/lib/process/process.h"
 
 namespace paxsim {
 
@@ -21,4 +21,4 @@ std::string PathOf(const Process& process);
 
 }  // namespace paxsim
 
-#endif  // PAXOSSTORE_SIM_INCLUDE_PAXSIM_POSIX_H_
+#endif  // PAXSIM_POSIX_H_

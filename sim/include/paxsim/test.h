@@ -8,22 +8,20 @@
 // The macro defines a GoogleTest test that runs the body once for each seed, and the scenario
 // "Suite.Name" for the commands of paxsim::main. A failed EXPECT or ASSERT in the body, in a node
 // or in an oracle fails the run.
-#ifndef PAXOSSTORE_SIM_INCLUDE_PAXSIM_TEST_H_
-#define PAXOSSTORE_SIM_INCLUDE_PAXSIM_TEST_H_
+#ifndef PAXSIM_TEST_H_
+#define PAXSIM_TEST_H_
 
 #include <gtest/gtest-spi.h>
 #include <gtest/gtest.h>
 #include <paxsim/check.h>
+#include <paxsim/detail/guard.h>
+#include <paxsim/detail/registry.h>
+#include <paxsim/process.h>
 
 #include <exception>
 #include <optional>
 #include <string>
 #include <utility>
-
-#include "sim/lib/process/blocking_streams.h"
-#include "sim/lib/process/guard.h"
-#include "sim/lib/test/registry.h"
-#include "sim/lib/test/seed_search.h"
 
 namespace paxsim {
 
@@ -81,4 +79,4 @@ inline Options OptionsOfTest(Options options = {}) { return options; }
   }                                                                                               \
   static void PaxsimBody##Suite##Name(::paxsim::Sim& sim)
 
-#endif  // PAXOSSTORE_SIM_INCLUDE_PAXSIM_TEST_H_
+#endif  // PAXSIM_TEST_H_

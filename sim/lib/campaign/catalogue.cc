@@ -1,6 +1,6 @@
-#include "sim/lib/campaign/catalogue.h"
+#include <paxsim/catalogue.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 const char* FamilyOfKind(FaultKind kind) {
@@ -56,4 +56,4 @@ Catalogue CatalogueOf(std::span<const FaultKind> kinds, std::span<const PointInf
   return catalogue;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -4,7 +4,7 @@
 
 #include "absl/strings/str_format.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 std::string DigestOf(std::string_view text) {
   boost::crc_optimal<64, 0x42F0E1EBA9EA3693, ~0ull, ~0ull, true, true> crc;  // CRC-64/XZ
@@ -12,4 +12,4 @@ std::string DigestOf(std::string_view text) {
   return absl::StrFormat("%016x", crc.checksum());
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

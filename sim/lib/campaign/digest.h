@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 // Returns the digest of `text` as 16 hexadecimal digits.
 std::string DigestOf(std::string_view text);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CAMPAIGN_DIGEST_H_

@@ -9,7 +9,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 std::string Differ(const char* what, const std::string& a, const std::string& b) {
@@ -99,4 +99,4 @@ std::string BuildOfThisProgram() {
   return id;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

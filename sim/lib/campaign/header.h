@@ -3,16 +3,16 @@
 #ifndef PAXOSSTORE_SIM_LIB_CAMPAIGN_HEADER_H_
 #define PAXOSSTORE_SIM_LIB_CAMPAIGN_HEADER_H_
 
+#include <paxsim/campaign.h>
+#include <paxsim/catalogue.h>
+
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/lib/campaign/campaign_shard.h"
-#include "sim/lib/campaign/catalogue.h"
-
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 struct CampaignHeader {
   struct Scenario {
@@ -41,7 +41,7 @@ struct CampaignHeader {
   bool ended = false;
   // The remaining fields are only used for the report.
 
-  sim::Catalogue catalogue;
+  Catalogue catalogue;
   bool counts_rare_branches = true;
   // Notes on which oracles cannot check which nodes, because these run another binary.
   std::vector<std::string> unjudged;
@@ -59,6 +59,6 @@ std::optional<std::string> WhyNotTogether(const CampaignHeader& a, const Campaig
 // Returns the build id of this binary. Different binaries have different ids.
 std::string BuildOfThisProgram();
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CAMPAIGN_HEADER_H_

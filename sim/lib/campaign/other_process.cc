@@ -1,5 +1,6 @@
 #include "sim/lib/campaign/other_process.h"
 
+#include <paxsim/os.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,9 +13,8 @@
 #include "absl/status/status.h"
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
-#include "sim/lib/os/program.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 namespace fs = std::filesystem;
@@ -88,14 +88,14 @@ std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run,
   arguments.insert(arguments.end(), {"--trace-log", log.path()});
   const absl::StatusOr<uint64_t> again = AskHash(other, arguments, run.trace_hash);
   if (!again.ok()) return std::string(again.status().message());
-  sim::RunSettings settings = run.settings;
+  RunSettings settings = run.settings;
   settings.record = true;
-  const sim::Case& scenario = *run.scenario.scenario;
-  const auto difference = sim::FirstDifference(
-      scenario.Run(run.seed, settings).trace_log, log.Contents(),
-      [&](sim::ActorId actor) { return scenario.NameOfActor(run.seed, actor); });
+  const Case& scenario = *run.scenario.scenario;
+  const auto difference =
+      FirstDifference(scenario.Run(run.seed, settings).trace_log, log.Contents(),
+                      [&](ActorId actor) { return scenario.NameOfActor(run.seed, actor); });
   return hashes + "; " +
          difference.value_or("the two runs were equal when they were repeated with a log");
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

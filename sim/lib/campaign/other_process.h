@@ -3,21 +3,21 @@
 #ifndef PAXOSSTORE_SIM_LIB_CAMPAIGN_OTHER_PROCESS_H_
 #define PAXOSSTORE_SIM_LIB_CAMPAIGN_OTHER_PROCESS_H_
 
+#include <paxsim/case.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/lib/run/subject.h"
-
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 // Describes a run that this process has finished: the arguments that repeat it, and its trace hash.
 struct SeedRun {
-  sim::NamedCase scenario;
+  NamedCase scenario;
   uint64_t seed = 1;
   std::vector<std::string> flags;  // the flags of `run`, apart from the path and the seed
-  sim::RunSettings settings;       // the settings that `flags` stand for
+  RunSettings settings;            // the settings that `flags` stand for
   uint64_t trace_hash = 0;
 };
 
@@ -27,6 +27,6 @@ struct SeedRun {
 // why the traces could not be compared.
 std::optional<std::string> DifferenceInOtherProcess(const SeedRun& run, const std::string& program);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CAMPAIGN_OTHER_PROCESS_H_

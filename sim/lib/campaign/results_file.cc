@@ -14,7 +14,7 @@
 
 #include "core/base/status_macros.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 constexpr std::chrono::seconds kSyncEvery{1};
@@ -37,7 +37,7 @@ bool MayBeTornHeader(std::string_view text) {
 
 // Reads the file. A torn line may only be followed by other torn lines.
 absl::StatusOr<Scan> ScanFile(const std::string& path,
-                              absl::FunctionRef<void(const sim::RunRecord&)> visit) {
+                              absl::FunctionRef<void(const RunRecord&)> visit) {
   std::ifstream in(path, std::ios::binary);
   if (!in.good()) return absl::NotFoundError(path + ": cannot be read");
   Scan scan;
@@ -62,7 +62,7 @@ absl::StatusOr<Scan> ScanFile(const std::string& path,
                                  "damaged line, and --resume repeats its run.");
     }
     scan.whole_bytes = bytes;
-    if (auto* run = std::get_if<sim::RunRecord>(&*line)) {
+    if (auto* run = std::get_if<RunRecord>(&*line)) {
       visit(*run);
     } else {
       scan.header = std::get<CampaignHeader>(*std::move(line));
@@ -74,7 +74,7 @@ absl::StatusOr<Scan> ScanFile(const std::string& path,
 }  // namespace
 
 absl::StatusOr<CampaignHeader> ReadResults(const std::string& path,
-                                           absl::FunctionRef<void(const sim::RunRecord&)> visit) {
+                                           absl::FunctionRef<void(const RunRecord&)> visit) {
   ASSIGN_OR_RETURN(Scan scan, ScanFile(path, visit));
   if (scan.header.has_value()) return *std::move(scan.header);
   return absl::NotFoundError(path + ": holds no results");
@@ -91,7 +91,7 @@ absl::StatusOr<std::unique_ptr<ResultsFile>> ResultsFile::Open(const std::string
 }
 
 absl::StatusOr<std::optional<CampaignHeader>> ResultsFile::Read(
-    absl::FunctionRef<void(const sim::RunRecord&)> visit) {
+    absl::FunctionRef<void(const RunRecord&)> visit) {
   ASSIGN_OR_RETURN(Scan scan, ScanFile(path_, visit));
   whole_bytes_ = scan.whole_bytes;
   return std::move(scan.header);
@@ -129,7 +129,7 @@ absl::Status ResultsFile::AppendLine(std::string line) {
   return absl::OkStatus();
 }
 
-absl::Status ResultsFile::Append(const sim::RunRecord& run) { return AppendLine(RunLine(run)); }
+absl::Status ResultsFile::Append(const RunRecord& run) { return AppendLine(RunLine(run)); }
 
 absl::Status ResultsFile::SyncIfDue() {
   if (!dirty_ || std::chrono::steady_clock::now() - synced_ < kSyncEvery) return absl::OkStatus();
@@ -142,4 +142,4 @@ absl::Status ResultsFile::Sync() {
   return ::fsync(fd_) == 0 ? absl::OkStatus() : Error("cannot be synced");
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

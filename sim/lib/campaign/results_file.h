@@ -18,14 +18,14 @@
 #include "absl/status/statusor.h"
 #include "sim/lib/campaign/results_lines.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 inline constexpr char kResultsName[] = "results.jsonl";
 
 // Calls `visit` for each run in the file at `path`, in file order, and returns the last header.
 // Returns NotFound if there is no file or no complete line.
 absl::StatusOr<CampaignHeader> ReadResults(const std::string& path,
-                                           absl::FunctionRef<void(const sim::RunRecord&)> visit);
+                                           absl::FunctionRef<void(const RunRecord&)> visit);
 
 class ResultsFile {
  public:
@@ -39,13 +39,13 @@ class ResultsFile {
   // Calls `visit` for each run that is already in the file. Returns the last header, or nullopt for
   // a new file.
   absl::StatusOr<std::optional<CampaignHeader>> Read(
-      absl::FunctionRef<void(const sim::RunRecord&)> visit);
+      absl::FunctionRef<void(const RunRecord&)> visit);
   // Removes any partly written lines from the end of the file, appends `header`, and syncs.
   // REQUIRES: Read was called.
   [[nodiscard]] absl::Status Begin(const CampaignHeader& header);
   // Appends a line for `run`, without syncing. The line is in the page cache when this returns, so
   // a killed process loses nothing.
-  [[nodiscard]] absl::Status Append(const sim::RunRecord& run);
+  [[nodiscard]] absl::Status Append(const RunRecord& run);
   // Marks the campaign as finished by appending `header` again, with `ended` set.
   [[nodiscard]] absl::Status End(CampaignHeader header);
   // Syncs the file if the last sync was more than a second ago. Call it regularly.
@@ -64,6 +64,6 @@ class ResultsFile {
   std::chrono::steady_clock::time_point synced_ = std::chrono::steady_clock::now();
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CAMPAIGN_RESULTS_FILE_H_

@@ -6,7 +6,7 @@
 #include "absl/strings/str_format.h"
 #include "core/base/status_macros.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -22,7 +22,7 @@ std::string Crc32c(std::string_view bytes) {
 }
 
 // Encodes [answers, sum, slowest, longest gap] for each name. Times are in nanoseconds.
-Json LatenciesJson(const std::map<std::string, sim::Latencies>& all) {
+Json LatenciesJson(const std::map<std::string, Latencies>& all) {
   Json json = Json::object();
   for (const auto& [name, row] : all) {
     json[name] = {row.answers, row.sum.ns, row.slowest.ns, row.longest_gap.ns};
@@ -30,8 +30,8 @@ Json LatenciesJson(const std::map<std::string, sim::Latencies>& all) {
   return json;
 }
 
-std::map<std::string, sim::Latencies> LatenciesFrom(const Json& json) {
-  std::map<std::string, sim::Latencies> all;
+std::map<std::string, Latencies> LatenciesFrom(const Json& json) {
+  std::map<std::string, Latencies> all;
   for (const auto& [name, row] : json.items()) {
     all[name] = {row.at(0), Nanoseconds(row.at(1)), Nanoseconds(row.at(2)), Nanoseconds(row.at(3))};
   }
@@ -39,13 +39,13 @@ std::map<std::string, sim::Latencies> LatenciesFrom(const Json& json) {
 }
 
 // Encodes the fields in the order of their declaration. Times are in nanoseconds.
-Json PerformanceJson(const sim::Performance& all) {
-  const sim::LatencySummary& latency = all.latency;
+Json PerformanceJson(const Performance& all) {
+  const LatencySummary& latency = all.latency;
   return {all.messages,   all.message_bytes, all.syncs,      all.disk_bytes,        latency.p50.ns,
           latency.p90.ns, latency.p99.ns,    latency.max.ns, latency.longest_gap.ns};
 }
 
-sim::Performance PerformanceFrom(const Json& json) {
+Performance PerformanceFrom(const Json& json) {
   const auto time = [&json](size_t i) { return Nanoseconds(json.at(i)); };
   return {json.at(0),
           json.at(1),
@@ -55,7 +55,7 @@ sim::Performance PerformanceFrom(const Json& json) {
 }
 
 // Each entry of a list is encoded as an array of its fields.
-Json CatalogueJson(const sim::Catalogue& catalogue) {
+Json CatalogueJson(const Catalogue& catalogue) {
   Json kinds = Json::array(), branches = kinds, counters = kinds, bugs = kinds;
   for (const auto& k : catalogue.fault_kinds) kinds.push_back(Json::array({k.name, k.family}));
   for (const auto& b : catalogue.rare_branches) branches.push_back(Json::array({b.name, b.what}));
@@ -73,8 +73,8 @@ Json CatalogueJson(const sim::Catalogue& catalogue) {
           {"canaries", bugs}};
 }
 
-sim::Catalogue CatalogueFrom(const Json& json) {
-  sim::Catalogue catalogue;
+Catalogue CatalogueFrom(const Json& json) {
+  Catalogue catalogue;
   for (const Json& k : json.at("fault_kinds")) catalogue.fault_kinds.push_back({k.at(0), k.at(1)});
   for (const Json& b : json.at("rare_branches")) {
     catalogue.rare_branches.push_back({b.at(0), b.at(1)});
@@ -113,7 +113,7 @@ absl::StatusOr<Json> Unsealed(std::string_view line) {
 std::string Hex(uint64_t number) { return absl::StrFormat("%016x", number); }
 
 // Returns the nonzero counters, keyed by name.
-Json CountsJson(const sim::Counts& counts) {
+Json CountsJson(const Counts& counts) {
   Json json = Json::object();
   for (const auto& [name, count] : counts) {
     if (count > 0) json[name] = count;
@@ -121,29 +121,29 @@ Json CountsJson(const sim::Counts& counts) {
   return json;
 }
 
-sim::Counts CountsFrom(const Json& json, const char* field) {
+Counts CountsFrom(const Json& json, const char* field) {
   const Json named = json.value(field, Json::object());
-  sim::Counts counts;
+  Counts counts;
   for (const auto& [name, count] : named.items()) counts[name] = count.get<uint64_t>();
   return counts;
 }
 
-Json FailureJson(const sim::Failure& failure) {
+Json FailureJson(const Failure& failure) {
   return {{"oracle", failure.oracle},
           {"what", failure.what},
           {"time_ns", failure.moment.time.ns},
           {"event", failure.moment.event}};
 }
 
-sim::RunRecord RunFrom(const Json& json) {
-  sim::RunRecord run;
+RunRecord RunFrom(const Json& json) {
+  RunRecord run;
   run.seed = json.at("seed");
   run.scenario = json.at("scenario");
   run.canary = json.value("canary", "");
   if (const auto found = json.find("failure"); found != json.end()) {
-    run.failure = sim::Failure{found->at("oracle"),
-                               found->at("what"),
-                               {Instant{found->at("time_ns")}, found->at("event")}};
+    run.failure = Failure{found->at("oracle"),
+                          found->at("what"),
+                          {Instant{found->at("time_ns")}, found->at("event")}};
   }
   run.allowed_failure = json.value("excused", "");
   run.known_failure = json.value("known", "");
@@ -232,7 +232,7 @@ std::string HeaderLine(const CampaignHeader& header) {
   return Sealed({{"campaign", json}});
 }
 
-std::string RunLine(const sim::RunRecord& run) {
+std::string RunLine(const RunRecord& run) {
   Json json = {{"seed", run.seed}, {"scenario", run.scenario}};
   if (!run.canary.empty()) json["canary"] = run.canary;
   if (run.failure.has_value()) json["failure"] = FailureJson(*run.failure);
@@ -267,4 +267,4 @@ absl::StatusOr<ResultsLine> ParseLine(std::string_view line) {
   }
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

@@ -1,16 +1,16 @@
 #include "sim/lib/campaign/rotation.h"
 
+#include <paxsim/sim_random.h>
+
 #include <vector>
 
-#include "sim/lib/kernel/sim_random.h"
-
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 uint64_t RotatedPosition(uint64_t index, uint64_t length, std::string_view purpose) {
-  return (index % length + sim::SubSeed(index / length, purpose) % length) % length;
+  return (index % length + SubSeed(index / length, purpose) % length) % length;
 }
 
-Turn TurnOfSeed(std::span<const sim::NamedCase> scenarios, uint64_t seed) {
+Turn TurnOfSeed(std::span<const NamedCase> scenarios, uint64_t seed) {
   std::vector<size_t> unweighted;
   uint64_t block_length = 0;
   for (size_t i = 0; i < scenarios.size(); ++i) {
@@ -29,4 +29,4 @@ Turn TurnOfSeed(std::span<const sim::NamedCase> scenarios, uint64_t seed) {
           block / unweighted.size()};
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

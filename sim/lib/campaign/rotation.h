@@ -8,14 +8,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_CAMPAIGN_ROTATION_H_
 #define PAXOSSTORE_SIM_LIB_CAMPAIGN_ROTATION_H_
 
+#include <paxsim/case.h>
+
 #include <cstddef>
 #include <cstdint>
 #include <span>
 #include <string_view>
 
-#include "sim/lib/run/subject.h"
-
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 // Returns a position in [0, length) for `index`: index % length, rotated by a pseudo-random amount
 // that depends on index / length and on `purpose`. So each aligned block of `length` indices gets
@@ -29,8 +29,8 @@ struct Turn {
 };
 
 // Returns which of `scenarios` a campaign runs with `seed`. REQUIRES: `scenarios` is not empty.
-Turn TurnOfSeed(std::span<const sim::NamedCase> scenarios, uint64_t seed);
+Turn TurnOfSeed(std::span<const NamedCase> scenarios, uint64_t seed);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CAMPAIGN_ROTATION_H_

@@ -1,9 +1,9 @@
-#include "sim/lib/campaign/statistics.h"
+#include <paxsim/statistics.h>
 
 #include <algorithm>
 #include <boost/math/distributions/binomial.hpp>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using Binomial = boost::math::binomial_distribution<double>;
@@ -34,4 +34,4 @@ double ChanceOfAtMost(uint64_t found, uint64_t runs, double chance) {
   return boost::math::cdf(Binomial(static_cast<double>(runs), chance), static_cast<double>(found));
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -7,7 +7,7 @@
 
 #include "absl/container/flat_hash_map.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr uint32_t kNobody = 0xffffffff;
@@ -323,4 +323,4 @@ MonitorVerdict MonitorChains(const std::vector<RegisterOperation>& operations,
   return Monitor(operations, values).Run();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

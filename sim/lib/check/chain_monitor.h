@@ -10,13 +10,13 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_CHAIN_MONITOR_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_CHAIN_MONITOR_H_
 
+#include <paxsim/register_history.h>
+#include <paxsim/search.h>
+
 #include <string>
 #include <vector>
 
-#include "sim/lib/check/register_history.h"
-#include "sim/lib/check/search.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct MonitorVerdict {
   Verdict verdict = Verdict::kUndecided;
@@ -36,6 +36,6 @@ struct MonitorVerdict {
 MonitorVerdict MonitorChains(const std::vector<RegisterOperation>& operations,
                              const Values& values);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_CHAIN_MONITOR_H_

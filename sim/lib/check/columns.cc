@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <map>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 Columns Place(const std::vector<Bar>& bars, bool tight) {
@@ -34,4 +34,4 @@ Columns ColumnsOf(const std::vector<Bar>& bars) { return Place(bars, false); }
 
 Columns TightColumnsOf(const std::vector<Bar>& bars) { return Place(bars, true); }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -3,12 +3,12 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_COLUMNS_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_COLUMNS_H_
 
+#include <paxsim/evidence.h>
+
 #include <cstddef>
 #include <vector>
 
-#include "sim/lib/check/evidence.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct Columns {
   // The start and end column of each bar, counted from 0. The end is Span::kNever for an unanswered
@@ -25,6 +25,6 @@ Columns ColumnsOf(const std::vector<Bar>& bars);
 // depends on nothing else.
 Columns TightColumnsOf(const std::vector<Bar>& bars);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_COLUMNS_H_

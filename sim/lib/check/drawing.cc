@@ -1,11 +1,12 @@
 #include "sim/lib/check/drawing.h"
 
+#include <paxsim/evidence.h>
+
 #include <algorithm>
 
 #include "sim/lib/check/columns.h"
-#include "sim/lib/check/shown_text.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr size_t kWidth = 120;
@@ -72,4 +73,4 @@ std::string DrawTimeLine(const std::vector<RegisterOperation>& operations, const
   return DrawTimeLine(Evidence{"", "", BarsOf(operations, values)});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

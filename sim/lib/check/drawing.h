@@ -2,13 +2,13 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_DRAWING_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_DRAWING_H_
 
+#include <paxsim/evidence.h>
+#include <paxsim/register_history.h>
+
 #include <string>
 #include <vector>
 
-#include "sim/lib/check/evidence.h"
-#include "sim/lib/check/register_history.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Draws the operations that show a linearizability violation as a text time line. Each operation
 // gets a line with its client and what it did, and Evidence::before gets one if it is known. Only
@@ -23,6 +23,6 @@ std::string ToString(const Bar& bar);
 // Draws the operations of a register as a text time line, one line per operation.
 std::string DrawTimeLine(const std::vector<RegisterOperation>& operations, const Values& values);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_DRAWING_H_

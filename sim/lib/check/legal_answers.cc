@@ -1,12 +1,11 @@
-#include "sim/lib/check/legal_answers.h"
+#include <paxsim/evidence.h>
+#include <paxsim/search.h>
+#include <paxsim/steps.h>
 
 #include <map>
 #include <set>
 
-#include "sim/lib/check/search.h"
-#include "sim/lib/check/shown_text.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr uint64_t kBudgetForAnswers = 200'000;
@@ -92,4 +91,4 @@ std::string ToString(const LegalAnswers& legal) {
   return text + (legal.complete ? "" : ", or perhaps another answer");
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -3,7 +3,7 @@
 #include "sim/lib/check/chain_monitor.h"
 #include "sim/lib/check/register_steps.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 RegisterVerdict CheckRegister(const std::vector<RegisterOperation>& operations, Values* values,
                               uint64_t budget) {
@@ -14,4 +14,4 @@ RegisterVerdict CheckRegister(const std::vector<RegisterOperation>& operations, 
   return {searched.verdict, "search", searched.shortage};
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

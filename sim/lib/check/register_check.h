@@ -3,14 +3,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_REGISTER_CHECK_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_REGISTER_CHECK_H_
 
+#include <paxsim/register_history.h>
+#include <paxsim/search.h>
+
 #include <cstdint>
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/check/register_history.h"
-#include "sim/lib/check/search.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct RegisterVerdict {
   Verdict verdict = Verdict::kUndecided;
@@ -25,6 +25,6 @@ struct RegisterVerdict {
 RegisterVerdict CheckRegister(const std::vector<RegisterOperation>& operations, Values* values,
                               uint64_t budget);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_REGISTER_CHECK_H_

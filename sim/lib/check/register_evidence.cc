@@ -1,13 +1,14 @@
 #include "sim/lib/check/register_evidence.h"
 
+#include <paxsim/evidence.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "sim/lib/check/chain_monitor.h"
 #include "sim/lib/check/register_steps.h"
-#include "sim/lib/check/wrong_part.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using Operations = std::vector<RegisterOperation>;
@@ -120,4 +121,4 @@ Evidence InWords(const RegisterEvidence& evidence, const Values& values) {
   return {evidence.why, before, BarsOf(evidence.guilty, values)};
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

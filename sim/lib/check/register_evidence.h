@@ -2,15 +2,15 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_REGISTER_EVIDENCE_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_REGISTER_EVIDENCE_H_
 
+#include <paxsim/evidence.h>
+#include <paxsim/register_history.h>
+#include <paxsim/steps.h>
+
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "sim/lib/check/evidence.h"
-#include "sim/lib/check/legal_answers.h"
-#include "sim/lib/check/register_history.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct RegisterEvidence {
   // The operations that show the violation, in the order of their starts.
@@ -39,6 +39,6 @@ LegalAnswers FindLegalAnswers(const std::vector<RegisterOperation>& operations, 
 // Converts the evidence to texts that can be drawn.
 Evidence InWords(const RegisterEvidence& evidence, const Values& values);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_REGISTER_EVIDENCE_H_

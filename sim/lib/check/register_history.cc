@@ -1,8 +1,8 @@
-#include "sim/lib/check/register_history.h"
+#include <paxsim/register_history.h>
 
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 ValueId Values::Number(std::string text) {
   const auto [at, added] = numbers_.try_emplace(text, static_cast<ValueId>(texts_.size()));
@@ -37,4 +37,4 @@ std::vector<Bar> BarsOf(const std::vector<RegisterOperation>& operations, const 
   return bars;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,7 +2,7 @@
 
 #include <tuple>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 void RegisterSteps::NumberKinds() {
   absl::flat_hash_map<std::tuple<RegisterVerb, ValueId, ValueId>, uint32_t> numbers;
@@ -62,4 +62,4 @@ Steps::StateId RegisterSteps::After(StateId from, uint32_t operation) {
   return matches ? which.argument : kMismatch;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -3,14 +3,15 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_REGISTER_STEPS_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_REGISTER_STEPS_H_
 
+#include <paxsim/register_history.h>
+#include <paxsim/steps.h>
+
 #include <cstdint>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "sim/lib/check/register_history.h"
-#include "sim/lib/check/steps.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 class RegisterSteps : public Steps {
  public:
@@ -38,6 +39,6 @@ class RegisterSteps : public Steps {
   absl::flat_hash_map<uint64_t, StateId> appended_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_REGISTER_STEPS_H_

@@ -1,4 +1,4 @@
-#include "sim/lib/check/search.h"
+#include <paxsim/search.h>
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "sim/lib/check/usefulness.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep, in situations
@@ -448,4 +448,4 @@ SearchResult SearchLinearization(Steps& steps, uint64_t budget) {
   }
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 std::vector<StepTraits> TraitsOfAll(const Steps& steps) {
   std::vector<StepTraits> traits;
@@ -28,4 +28,4 @@ bool Usefulness::IsUseful(uint32_t operation, uint64_t event) const {
   return until != wanted_until_.end() && until->second > event;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

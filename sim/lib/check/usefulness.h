@@ -3,13 +3,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_USEFULNESS_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_USEFULNESS_H_
 
+#include <paxsim/steps.h>
+
 #include <cstdint>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "sim/lib/check/steps.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 std::vector<StepTraits> TraitsOfAll(const Steps& steps);
 
@@ -32,6 +33,6 @@ class Usefulness {
   uint64_t any_until_ = 0;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_USEFULNESS_H_

@@ -1,13 +1,18 @@
-#include "sim/lib/disk/sim_disk.h"
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_disk_file.h>
+#include <paxsim/sim_disk_writeback.h>
 
 #include <algorithm>
 #include <list>
+#include <memory>
 #include <sstream>
 #include <utility>
 
+#include "core/base/check.h"
+#include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 absl::Status NotFound(std::string_view name) {
@@ -478,4 +483,427 @@ void SimDisk::SyncNames(std::optional<std::string> folder, Done done) {
   if (model_->on_directory_sync_asked_) model_->on_directory_sync_asked_();
 }
 
-}  // namespace paxosstore::sim
+// Draws what remains of a file after a crash or a failed sync, within the rule of
+// sim_disk_writeback.h.
+
+namespace {
+
+// The possible outcomes for a page with unsynced writes:
+//   lost    ....    kept    ####    moment  ##..  the first few writes only
+//   sectors #.2#    each sector from a moment of its own
+//   inside  ##|.    one moment below some byte, another from there on
+enum class CrashShape { kLost, kKept, kMoment, kSectors, kInside };
+
+CrashShape DrawShape(RandomStream& stream, Ratio torn_inside_sector) {
+  const uint64_t draw = PLANTED_BUG(kDiskKeepsEverything) ? 5 : stream.Below(10);
+  if (draw < 3) return CrashShape::kLost;
+  if (draw < 6) return CrashShape::kKept;
+  if (draw < 7) return CrashShape::kMoment;
+  return stream.Chance(torn_inside_sector) ? CrashShape::kInside : CrashShape::kSectors;
+}
+
+std::vector<PageFate::Span> DrawSpans(const PageFate& fate, RandomStream& stream,
+                                      Ratio torn_inside_sector) {
+  const auto some = [&] { return static_cast<uint32_t>(stream.Below(fate.writes + 1)); };
+  switch (DrawShape(stream, torn_inside_sector)) {
+    case CrashShape::kLost:
+      return {{kPageBytes, 0}};
+    case CrashShape::kKept:
+      return {{kPageBytes, fate.writes}};
+    case CrashShape::kMoment:
+      return {{kPageBytes, some()}};
+    case CrashShape::kSectors: {
+      std::vector<PageFate::Span> spans;
+      for (uint64_t end = kSectorBytes; end <= kPageBytes; end += kSectorBytes) {
+        spans.push_back({end, some()});
+      }
+      return spans;
+    }
+    case CrashShape::kInside: {
+      // The cut lies among the written bytes, because elsewhere it would have no effect.
+      const uint64_t cut = fate.low + 1 + stream.Below(fate.high - fate.low);
+      const uint32_t below = some();
+      return {{cut, below}, {kPageBytes, fate.writes - below}};
+    }
+  }
+  return {};
+}
+
+void Count(const PageFate& fate, PageFates* fates) {
+  const auto all_have = [&](uint32_t n) {
+    return std::all_of(fate.spans.begin(), fate.spans.end(),
+                       [n](const PageFate::Span& s) { return s.writes == n; });
+  };
+  ++(all_have(0) ? fates->lost : all_have(fate.writes) ? fates->kept : fates->torn);
+}
+
+}  // namespace
+
+void SimDiskFile::ApplyByChance(Writeback* writeback, RandomStream& stream,
+                                Ratio torn_inside_sector, PageFates* fates) {
+  for (auto& [page, fate] : writeback->pages()) {
+    fate.spans = DrawSpans(fate, stream, torn_inside_sector);
+    Count(fate, fates);
+  }
+  // Draw how many operations the journal has committed: all of them in half of the cases, otherwise
+  // any number.
+  const uint64_t count = writeback->count();
+  const uint64_t journal = stream.Chance({1, 2}) ? count : stream.Below(count + 1);
+  const Growth& growth = writeback->growth(journal);
+  const bool in_part = growth.page_ends() > 0 && stream.Chance({1, 4});
+  const uint64_t size = in_part ? growth.PageEnd(stream.Below(growth.page_ends())) : growth.to;
+  writeback->Replay(journal, size, [this](const Unsynced& op) { op.ApplyTo(&platter_); });
+  platter_size_ = size;
+}
+
+void SimDiskFile::ApplyInOrder(Writeback* writeback, RandomStream& stream, PageFates* fates) {
+  const auto index = [&](uint64_t number) {
+    return std::clamp(number, first_, next_operation()) - first_;
+  };
+  const uint64_t least = index(journaled_.at_least), most = index(journaled_.at_most);
+  const uint64_t journal = stream.Chance({1, 2}) ? most : least + stream.Below(most - least + 1);
+  const Growth growth{std::max(writeback->growth(least).to, writeback->growth(journal).from),
+                      writeback->growth(journal).to};
+  const bool in_part = growth.page_ends() > 0 && stream.Chance({1, 4});
+  const uint64_t size = in_part ? growth.PageEnd(stream.Below(growth.page_ends())) : growth.to;
+  for (auto& [page, fate] : writeback->pages()) fate.spans = DrawSpans(fate, stream, {});
+  writeback->OrderData(journal, index(journaled_.allocated));
+  for (const auto& [page, fate] : writeback->pages()) Count(fate, fates);
+  writeback->Replay(journal, size, [this](const Unsynced& op) { op.ApplyTo(&platter_); });
+  platter_size_ = size;
+}
+
+void SimDiskFile::FailCommit(uint64_t upto, RandomStream& stream, Ratio torn_inside_sector,
+                             PageFates* fates) {
+  if (upto <= first_) return;
+  Writeback writeback(*this, upto - first_);
+  ApplyByChance(&writeback, stream, torn_inside_sector, fates);
+  DropOperations(writeback.count());
+  // A truncation is in the journal: the next sync completes it.
+  const uint64_t size = writeback.growth(writeback.count()).to;
+  if (size < platter_size_) {
+    operations_.insert(operations_.begin(), {OpKind::kTruncate, size, 0, bytes_base_});
+    --first_;
+  }
+  diverged_ = true;
+}
+
+void SimDiskFile::Crash(RandomStream& stream, Ratio torn_inside_sector, PageFates* fates) {
+  LosePower([&](Writeback* all) { ApplyByChance(all, stream, torn_inside_sector, fates); });
+}
+
+void SimDiskFile::CrashOnExt4(RandomStream& stream, PageFates* fates) {
+  LosePower([&](Writeback* all) { ApplyInOrder(all, stream, fates); });
+  journaled_ = {};
+}
+
+void SimDiskFile::LosePower(absl::FunctionRef<void(Writeback*)> apply) {
+  const bool truncated =
+      std::any_of(operations_.begin(), operations_.end(),
+                  [](const Operation& op) { return op.kind == OpKind::kTruncate; });
+  Writeback writeback(*this);
+  if (lied_upto_ > first_) {
+    CountLiedAway();  // all later writes are lost too
+  } else if (writeback.count() > 0) {
+    apply(&writeback);
+  }
+  DropOperations(writeback.count());
+  if (truncated || diverged_) {
+    cache_.CopyAll(platter_);
+  } else {
+    for (const auto& [page, fate] : writeback.pages()) cache_.CopyPage(page, platter_);
+  }
+  size_ = platter_size_;
+  diverged_ = false;
+}
+
+// Silent damage: faults after which the platter differs from what the disk has confirmed.
+
+// --- One file ---
+
+void SimDiskFile::FlipBit(uint64_t offset, uint32_t bit) {
+  CHECK_LT(offset, platter_size_);
+  CHECK_LT(bit, 8u);
+  char byte;
+  platter_.Read(offset, 1, &byte);
+  byte = static_cast<char>(byte ^ (1u << bit));
+  OverwritePlatter(offset, {&byte, 1});
+}
+
+bool SimDiskFile::IsUnreadable(uint64_t offset, uint64_t length) const {
+  return std::ranges::any_of(unreadable_,
+                             [&](uint64_t at) { return at >= offset && at - offset < length; });
+}
+
+void SimDiskFile::OverwritePlatter(uint64_t offset, std::string_view bytes) {
+  if (offset >= platter_size_) return;
+  bytes = bytes.substr(0, platter_size_ - offset);
+  ForEachPagePiece(offset, bytes.size(),
+                   [&](uint64_t page, uint64_t, uint64_t length, uint64_t done) {
+                     const std::string_view piece = bytes.substr(done, length);
+                     platter_.Write(offset + done, piece);
+                     if (!HasUnsynced(page)) cache_.Write(offset + done, piece);
+                   });
+}
+
+void SimDiskFile::Restore(uint64_t offset, std::string_view bytes) {
+  platter_.Write(offset, bytes);
+  cache_.Write(offset, bytes);
+  ForEachUnsynced([this](const Unsynced& op) { op.ApplyTo(&cache_); });  // unsynced ones are newer
+}
+
+std::shared_ptr<SimDiskFile> SimDiskFile::ClonePlatter() const {
+  auto clone = std::make_shared<SimDiskFile>(name_);
+  clone->size_ = clone->platter_size_ = platter_size_;
+  clone->platter_.CopyAll(platter_);
+  clone->cache_.CopyAll(platter_);
+  clone->unreadable_ = unreadable_;
+  return clone;
+}
+
+SimDiskFile::Extent SimDiskFile::LastWrite(uint64_t upto) const {
+  for (uint64_t i = upto - first_; upto > first_ && i > 0; --i) {
+    const Operation& op = operations_[i - 1];
+    if (op.kind == OpKind::kWrite) return {op.offset, op.length};
+  }
+  return {};
+}
+
+void SimDiskFile::Lie(uint64_t upto, RangeFn durable) {
+  for (uint64_t i = std::max(lied_upto_, first_); i < upto; ++i) {
+    const Operation& op = operations_[i - first_];
+    if (op.kind != OpKind::kWrite) continue;
+    durable(op.offset, {BytesAt(op.bytes_at), op.length});
+  }
+  lied_upto_ = std::max(lied_upto_, upto);
+}
+
+void SimDiskFile::CountLiedAway() {
+  for (uint64_t i = first_; i < lied_upto_; ++i) lied_away_ += operations_[i - first_].length;
+}
+
+// --- The disk ---
+
+namespace {
+
+// Extends a written range to sector boundaries, because devices write whole sectors.
+SimDiskFile::Extent WholeSectors(const SimDiskFile::Extent& written) {
+  const uint64_t begin = written.offset / kSectorBytes * kSectorBytes;
+  const uint64_t end = written.offset + written.length;
+  return {begin, (end + kSectorBytes - 1) / kSectorBytes * kSectorBytes - begin};
+}
+
+std::string PlatterBytes(const SimDiskFile& file, const SimDiskFile::Extent& extent) {
+  std::string bytes;
+  file.ReadPlatter(extent.offset, extent.length, &bytes);
+  bytes.resize(extent.length);
+  return bytes;
+}
+
+}  // namespace
+
+void DiskModel::ClearFaults() {
+  armed_ = {};
+  stalled_until_ = {};
+}
+
+bool DiskModel::damaged() const {
+  if (damaged_ || !stray_.empty()) return true;
+  if (counters_.lying_syncs == 0) return false;
+  const SimDirectory::Names& names = directory_.durable();
+  return std::any_of(names.begin(), names.end(),
+                     [](const auto& entry) { return entry.second->lied_to(); });
+}
+
+absl::Status DiskModel::FlipBit(std::string_view file, uint64_t offset, uint32_t bit) {
+  ASSIGN_OR_RETURN(const SimDirectory::FilePtr found, FindDurable(file));
+  if (offset >= found->platter_size()) {
+    return absl::NotFoundError(std::string(file) + ": shorter than " + std::to_string(offset));
+  }
+  found->FlipBit(offset, bit);
+  if (options_.bad_sectors.numerator > 0 &&
+      Choose(purposes::kDiskRead).Chance(options_.bad_sectors))
+    found->MakeUnreadable(offset);
+  ++counters_.flipped_bits;
+  damaged_ = true;
+  return absl::OkStatus();
+}
+
+// Draws the place where a misdirected write of `length` bytes (whole sectors) lands. Returns
+// nullopt if it fits nowhere.
+std::optional<DiskPlace> DiskModel::DrawStrayPlace(uint64_t length) {
+  std::vector<DiskPlace> places;
+  if (stray_targets_) {
+    places = stray_targets_();
+  } else {
+    for (const auto& [name, file] : directory_.durable()) {
+      places.push_back({name, 0, file->platter_size()});
+    }
+  }
+  std::erase_if(places, [length](DiskPlace& place) {
+    const uint64_t end = place.offset + place.length;
+    place.offset = (place.offset + kSectorBytes - 1) / kSectorBytes * kSectorBytes;
+    place.length = end > place.offset ? end - place.offset : 0;
+    return place.length < length;
+  });
+  if (places.empty()) return std::nullopt;
+  RandomStream stream = Choose(purposes::kStrayWrite);
+  DiskPlace place = places[stream.Below(places.size())];
+  place.offset += stream.Below((place.length - length) / kSectorBytes + 1) * kSectorBytes;
+  return place;
+}
+
+// Commits a sync, but loses or misdirects the last write that it covers. Returns false and commits
+// nothing if there is no such write, or no place to misdirect it to.
+bool DiskModel::CommitAstray(const SimDirectory::FilePtr& file, uint64_t upto) {
+  const SimDiskFile::Extent written = file->LastWrite(upto);
+  if (written.length == 0 || !file->name().starts_with(damage_prefix_)) return false;
+  const SimDiskFile::Extent sectors = WholeSectors(written);
+  const bool misdirect = armed_.misdirected_writes > 0;
+  std::optional<DiskPlace> place;
+  if (misdirect) {
+    place = DrawStrayPlace(sectors.length);
+    if (!place.has_value()) return false;
+  }
+  const std::string before = PlatterBytes(*file, sectors);
+  Commit(file.get(), upto);
+  const std::string after = PlatterBytes(*file, sectors);
+  file->OverwritePlatter(sectors.offset, before);
+  const bool tail = !misdirect && armed_.lost_tails > 0;
+  stray_.push_back(
+      {file, written.offset, after.substr(written.offset - sectors.offset, written.length), tail});
+  if (misdirect) {
+    --armed_.misdirected_writes;
+    ++counters_.misdirected_writes;
+    damaged_ = true;
+    (*FindDurable(place->file))->OverwritePlatter(place->offset, after);
+  } else {
+    --(tail ? armed_.lost_tails : armed_.lost_writes);
+    ++counters_.lost_writes;
+  }
+  return true;
+}
+
+// The part of a stray write that has been overwritten is no longer missing; the rest still is.
+void DiskModel::WriteOverStray(const SimDiskFile* file, uint64_t offset, std::string_view bytes) {
+  std::erase_if(stray_, [&](StrayWrite& stray) {
+    const uint64_t begin = std::max(stray.offset, offset);
+    const uint64_t end = std::min(stray.offset + stray.bytes.size(), offset + bytes.size());
+    if (stray.file.get() != file || begin >= end) return false;
+    stray.bytes.replace(begin - stray.offset, end - begin,
+                        bytes.substr(begin - offset, end - begin));
+    return PlatterBytes(*file, {stray.offset, stray.bytes.size()}) == stray.bytes;
+  });
+}
+
+void DiskModel::SettleStrayWrites(AttestedFn attested) {
+  for (const StrayWrite& stray : stray_) {
+    if (stray.lost_for_good || attested(stray.offset, stray.bytes)) {
+      damaged_ = true;
+    } else {
+      stray.file->Restore(stray.offset, stray.bytes);
+      ++counters_.late_writes;
+    }
+  }
+  stray_.clear();
+}
+
+void DiskModel::Wipe() {
+  mount_ = mount_.Next();
+  ++counters_.wipes;
+  damaged_ = true;
+  stray_.clear();
+  directory_.Clear();
+  wiped_since_snapshot_ = true;
+}
+
+void DiskModel::TakeSnapshot() {
+  snapshot_.emplace();
+  wiped_since_snapshot_ = false;
+  for (const auto& [name, file] : directory_.durable()) {
+    snapshot_->emplace(name, file->ClonePlatter());
+  }
+}
+
+bool DiskModel::RollBack() {
+  if (!snapshot_.has_value()) return false;
+  mount_ = mount_.Next();
+  ++counters_.rollbacks;
+  damaged_ = true;
+  stray_.clear();
+  SimDirectory::Names names;
+  for (const auto& [name, file] : *snapshot_) names.emplace(name, file->ClonePlatter());
+  directory_.Reset(std::move(names));
+  return true;
+}
+
+void DiskModel::SetAside() {
+  std::swap(snapshot_, set_aside_);
+  TakeSnapshot();
+  std::swap(snapshot_, set_aside_);
+}
+
+void DiskModel::PutBack() {
+  std::swap(snapshot_, set_aside_);
+  CHECK(RollBack());
+  std::swap(snapshot_, set_aside_);
+}
+
+void DiskModel::LoseFile(const std::string& name, bool old) {
+  mount_ = mount_.Next();
+  ++counters_.lost_files;
+  damaged_ = true;
+  SimDirectory::Names names;
+  for (const auto& [other, file] : directory_.durable()) {
+    if (other != name) names.emplace(other, file->ClonePlatter());
+  }
+  if (old && snapshot_.has_value() && !wiped_since_snapshot_) {
+    const auto before = snapshot_->find(name);
+    if (before != snapshot_->end()) names.emplace(name, before->second->ClonePlatter());
+  }
+  directory_.Reset(std::move(names));
+}
+
+uint64_t DiskModel::DurableDataEnd(std::string_view file) const {
+  const absl::StatusOr<SimDirectory::FilePtr> found = FindDurable(file);
+  return found.ok() ? (*found)->platter_data_end() : 0;
+}
+
+// --- Reading ---
+
+// Injects read faults. Returns an error if the read fails; changes `*offset` if it is misdirected.
+absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset, uint64_t length) {
+  if (quiet_ > 0) return absl::OkStatus();
+  ++reads_;
+  if (on_read_) on_read_();
+  if (file.IsUnreadable(*offset, length)) {
+    ++counters_.failed_reads;
+    return absl::DataLossError(file.name() + ": read: input/output error");
+  }
+  const bool by_chance = (options_.read_errors.numerator > 0 || options_.misreads.numerator > 0) &&
+                         file.name().starts_with(damage_prefix_);
+  if (armed_.failed_reads == 0 && armed_.misreads == 0 && !by_chance) return absl::OkStatus();
+  RandomStream stream = Choose(purposes::kDiskRead);
+  const bool fails = armed_.failed_reads > 0 || stream.Chance(options_.read_errors);
+  if (fails) {
+    if (armed_.failed_reads > 0) --armed_.failed_reads;
+    ++counters_.failed_reads;
+    return absl::DataLossError(file.name() + ": read: input/output error");
+  }
+  if (armed_.misreads > 0) {
+    --armed_.misreads;
+  } else if (reads_in_place_ > 0) {
+    --reads_in_place_;
+    return absl::OkStatus();
+  } else if (!stream.Chance(options_.misreads)) {
+    return absl::OkStatus();
+  }
+  reads_in_place_ = 2;
+  ++counters_.misreads;
+  const uint64_t distance = (1 + stream.Below(128)) * kSectorBytes;
+  const bool back = *offset >= distance && stream.Below(2) == 0;
+  *offset = back ? *offset - distance : *offset + distance;
+  return absl::OkStatus();
+}
+
+}  // namespace paxsim

@@ -1,12 +1,122 @@
-#include "sim/lib/disk/sim_disk_file.h"
+#include <isa-l/mem_routines.h>
+#include <paxsim/sim_disk_file.h>
 
 #include <algorithm>
 #include <array>
 #include <cstring>
+#include <set>
+#include <utility>
 
 #include "core/base/check.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
+namespace {
+
+// This avoids memcpy: if g++ knows that the length is at most a page, it replaces memcpy by an
+// instruction with a high startup cost.
+void Copy(const char* from, uint64_t length, char* to) { std::memmove(to, from, length); }
+
+}  // namespace
+
+bool AreZeros(std::string_view bytes) {
+  // isal_zero_detect only reads the buffer, although its parameter is not const.
+  return isal_zero_detect(const_cast<char*>(bytes.data()), bytes.size()) == 0;
+}
+
+const PageBytes* SparsePages::Find(uint64_t page) const {
+  if (page == last_index_) return last_;
+  const auto it = pages_.find(page);
+  if (it == pages_.end()) return nullptr;
+  last_index_ = page;
+  last_ = it->second.get();
+  return last_;
+}
+
+PageBytes& SparsePages::Make(uint64_t page) {
+  if (page == last_index_) return *last_;
+  std::unique_ptr<PageBytes>& bytes = pages_[page];
+  if (bytes == nullptr) bytes = std::make_unique<PageBytes>();
+  last_index_ = page;
+  last_ = bytes.get();
+  return *last_;
+}
+
+void SparsePages::Forget() {
+  last_index_ = kNone;
+  last_ = nullptr;
+}
+
+void SparsePages::Write(uint64_t offset, std::string_view bytes) {
+  ForEachPagePiece(offset, bytes.size(),
+                   [&](uint64_t page, uint64_t in_page, uint64_t length, uint64_t done) {
+                     const std::string_view piece = bytes.substr(done, length);
+                     if (length == kPageBytes && AreZeros(piece)) {
+                       Zero(page * kPageBytes, kPageBytes);
+                     } else {
+                       Copy(piece.data(), length, Make(page).data() + in_page);
+                     }
+                   });
+}
+
+void SparsePages::Zero(uint64_t offset, uint64_t length) {
+  if (length == 0) return;
+  Forget();
+  const uint64_t end = offset + length;
+  auto it = pages_.lower_bound(offset / kPageBytes);
+  while (it != pages_.end() && it->first * kPageBytes < end) {
+    const uint64_t page_start = it->first * kPageBytes;
+    const uint64_t from = std::max(offset, page_start) - page_start;
+    const uint64_t to = std::min(end - page_start, kPageBytes);
+    if (from == 0 && to == kPageBytes) {
+      it = pages_.erase(it);
+      continue;
+    }
+    std::memset(it->second->data() + from, 0, to - from);
+    ++it;
+  }
+}
+
+void SparsePages::Cut(uint64_t size) {
+  // No file reaches the end of the number range.
+  Zero(size, ~uint64_t{0} - size);
+}
+
+void SparsePages::Clear() {
+  Forget();
+  pages_.clear();
+}
+
+void SparsePages::Read(uint64_t offset, uint64_t length, char* out) const {
+  if (length == 0) return;
+  const uint64_t end = offset + length;
+  uint64_t at = offset;
+  const auto zeros_up_to = [&](uint64_t place) { std::memset(out + (at - offset), 0, place - at); };
+  ForEachPresent(offset / kPageBytes, (end - 1) / kPageBytes,
+                 [&](uint64_t page, const PageBytes& bytes) {
+                   const uint64_t from = std::max(at, page * kPageBytes);
+                   zeros_up_to(from);
+                   at = std::min(end, (page + 1) * kPageBytes);
+                   Copy(bytes.data() + from % kPageBytes, at - from, out + (from - offset));
+                 });
+  zeros_up_to(end);
+}
+
+void SparsePages::CopyPage(uint64_t page, const SparsePages& other) {
+  const PageBytes* bytes = other.Find(page);
+  if (bytes == nullptr) {
+    Zero(page * kPageBytes, kPageBytes);
+  } else {
+    Make(page) = *bytes;
+  }
+}
+
+void SparsePages::CopyAll(const SparsePages& other) {
+  Clear();
+  for (const auto& [page, bytes] : other.pages_) {
+    pages_.emplace_hint(pages_.end(), page, std::make_unique<PageBytes>(*bytes));
+  }
+}
+
 namespace {
 
 constexpr uint64_t kReportBytes = 64 << 10;
@@ -185,4 +295,135 @@ uint64_t SimDiskFile::PlatterDigest() const {
   return digest;
 }
 
-}  // namespace paxosstore::sim
+std::string_view FolderOf(std::string_view name) {
+  if (name.ends_with('/')) name.remove_suffix(1);
+  return name.substr(0, name.rfind('/') + 1);
+}
+
+SimDirectory::FilePtr SimDirectory::Find(std::string_view name) const {
+  const auto it = cached_.find(name);
+  return it == cached_.end() ? nullptr : it->second;
+}
+
+SimDirectory::FilePtr SimDirectory::Create(std::string_view name) {
+  auto file = std::make_shared<SimDiskFile>(std::string(name));
+  const bool inserted = cached_.emplace(name, file).second;
+  CHECK(inserted);
+  operations_.push_back({OpKind::kCreate, std::string(name), file});
+  return file;
+}
+
+bool SimDirectory::Rename(std::string_view from, std::string_view to) {
+  const FilePtr file = Find(from);
+  if (file == nullptr) return false;
+  if (from == to) return true;
+  operations_.push_back({OpKind::kRename, std::string(to), file, std::string(FolderOf(from))});
+  Apply(operations_.back(), &cached_);
+  file->set_name(to);
+  return true;
+}
+
+bool SimDirectory::Remove(std::string_view name) {
+  const FilePtr file = Find(name);
+  if (file == nullptr) return false;
+  operations_.push_back({OpKind::kRemove, std::string(name), file});
+  Apply(operations_.back(), &cached_);
+  return true;
+}
+
+// Earlier operations may have been lost in a crash, so an operation identifies its file as well as
+// the name.
+void SimDirectory::Apply(const Operation& op, Names* names) {
+  if (op.kind == OpKind::kRemove) {
+    const auto it = names->find(op.name);
+    if (it != names->end() && it->second == op.file) names->erase(it);
+    return;
+  }
+  if (op.kind == OpKind::kRename) {
+    std::erase_if(*names, [&op](const auto& entry) { return entry.second == op.file; });
+  }
+  (*names)[op.name] = op.file;
+}
+
+void SimDirectory::Commit(uint64_t upto) {
+  if (upto <= first_) return;
+  const uint64_t count = upto - first_;
+  for (uint64_t i = 0; i < count; ++i) {
+    if (!operations_[i].committed) Apply(operations_[i], &durable_);
+  }
+  operations_.erase(operations_.begin(), operations_.begin() + static_cast<ptrdiff_t>(count));
+  first_ = upto;
+}
+
+void SimDirectory::CommitFolder(std::string_view folder, uint64_t upto) {
+  std::set<std::string_view> folders = {folder};
+  std::vector<Operation*> covered;  // the newest first
+  for (uint64_t number = upto; number > first_; --number) {
+    Operation& op = operations_[number - 1 - first_];
+    const std::string_view to = FolderOf(op.name);
+    const std::string_view from = op.kind == OpKind::kRename ? op.old_folder : to;
+    if (op.committed || (!folders.contains(from) && !folders.contains(to))) continue;
+    folders.insert({from, to});
+    covered.push_back(&op);
+  }
+  for (auto op = covered.rbegin(); op != covered.rend(); ++op) {
+    Apply(**op, &durable_);
+    (*op)->committed = true;
+  }
+  for (; !operations_.empty() && operations_.front().committed; ++first_) {
+    operations_.erase(operations_.begin());
+  }
+}
+
+void SimDirectory::DropOrphans() {
+  // A folder sorts before its contents, so one pass suffices.
+  for (auto it = cached_.begin(); it != cached_.end();) {
+    const std::string_view folder = FolderOf(it->first);
+    if (folder.empty() || cached_.contains(folder)) {
+      ++it;
+    } else {
+      durable_.erase(it->first);
+      it = cached_.erase(it);
+    }
+  }
+}
+
+SimDirectory::Names SimDirectory::NamesAfterCrash(
+    absl::FunctionRef<bool(std::string_view name)> survives) const {
+  Names names = durable_;
+  for (const Operation& op : operations_) {
+    if (!op.committed && survives(op.name)) Apply(op, &names);
+  }
+  return names;
+}
+
+void SimDirectory::Crash(RandomStream& stream, NameFates* fates) {
+  durable_ = NamesAfterCrash([&](std::string_view) {
+    const bool survives = stream.Chance({1, 2});
+    ++(survives ? fates->kept : fates->lost);
+    return survives;
+  });
+  DropUnsynced();
+}
+
+void SimDirectory::DropUnsynced() {
+  first_ += operations_.size();
+  operations_.clear();
+  for (const auto& [name, file] : durable_) file->set_name(name);
+  cached_ = durable_;
+}
+
+void SimDirectory::Clear() {
+  first_ += operations_.size();
+  operations_.clear();
+  cached_.clear();
+  durable_.clear();
+}
+
+void SimDirectory::Reset(Names names) {
+  Clear();
+  cached_ = names;
+  durable_ = std::move(names);
+}
+
+}  // namespace paxsim

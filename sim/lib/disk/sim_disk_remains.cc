@@ -1,4 +1,5 @@
-#include "sim/lib/disk/sim_disk_remains.h"
+#include <paxsim/disk_faults.h>
+#include <paxsim/sim_disk_writeback.h>
 
 #include <algorithm>
 #include <bit>
@@ -9,9 +10,8 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/lib/disk/sim_disk_writeback.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using Unsynced = SimDiskFile::Unsynced;
@@ -165,4 +165,4 @@ RemainsVerdict JudgeRemains(const DiskModel& disk,
   return verdict;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

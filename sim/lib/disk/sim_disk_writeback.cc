@@ -1,8 +1,8 @@
-#include "sim/lib/disk/sim_disk_writeback.h"
+#include <paxsim/sim_disk_writeback.h>
 
 #include <algorithm>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using Unsynced = SimDiskFile::Unsynced;
@@ -95,4 +95,4 @@ void Writeback::Replay(uint64_t journal, uint64_t size, ApplyFn apply) const {
   apply({Unsynced::Kind::kTruncate, size, 0, {}});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

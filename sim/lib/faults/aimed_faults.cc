@@ -1,9 +1,9 @@
 // Faults that wait for a milestone.
+#include <paxsim/planner.h>
+
 #include <algorithm>
 
-#include "sim/lib/faults/planner.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Half of the faults are injected at once. The others are injected up to 25 ms later, among the
 // steps that follow the milestone.
@@ -41,4 +41,4 @@ void PlanSlowThread(FamilyPlanner& family, const Spell& spell) {
       {.at = spell.begin, .kind = faults::kPause, .node = node, .when = when, .lasts = each});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,12 +1,11 @@
-#include "sim/lib/faults/families.h"
+#include <paxsim/families.h>
+#include <paxsim/planner.h>
 
 #include <algorithm>
 #include <bit>
 #include <utility>
 
-#include "sim/lib/faults/planner.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Like EachSpell, but extends all events of a spell to the same random clients. The clients do not
@@ -155,4 +154,4 @@ std::vector<FaultFamily> DrawSwarmOf(std::vector<FaultFamily> families, uint64_t
   return families;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,6 +1,6 @@
-#include "sim/lib/faults/fault.h"
+#include <paxsim/fault.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 std::string NamesOf(const char* prefix, uint64_t set) {
@@ -139,4 +139,4 @@ std::string ToString(const Fault& fault) {
          (fault.when.on() ? " " + ToString(fault.when) : "");
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

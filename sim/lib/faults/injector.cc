@@ -1,14 +1,32 @@
-#include "sim/lib/faults/injector.h"
+#include <paxsim/disk_faults.h>
+#include <paxsim/injector.h>
 
 #include <algorithm>
 #include <functional>
 #include <utility>
 
 #include "core/base/check.h"
-#include "sim/lib/machines/disk_faults.h"
 #include "sim/lib/machines/network_faults.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
+
+bool Matches(const MilestoneEvent& event, const Condition& when) {
+  return (event.milestone == when.milestone || event.special == when.milestone) &&
+         (when.node.value() == 0 || when.node == event.node) &&
+         (when.object.empty() || when.object == event.object) &&
+         (when.entry.value() == 0 || when.entry == event.entry);
+}
+
+void WaitingFaults::Count(const MilestoneEvent& event) {
+  for (auto waiting = waiting_.begin(); waiting != waiting_.end();) {
+    if (!Matches(event, waiting->fault->when) || --waiting->times > 0) {
+      ++waiting;
+      continue;
+    }
+    on_met_(waiting->fault, event.node);
+    waiting = waiting_.erase(waiting);
+  }
+}
 
 Injector::Injector(Simulation* simulation, FaultPlan plan)
     : simulation_(simulation),
@@ -287,4 +305,4 @@ void Injector::Heal() {
   EndFaults();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

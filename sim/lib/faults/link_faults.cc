@@ -1,7 +1,7 @@
 // Faults of single links, rings, and damaged frames.
-#include "sim/lib/faults/planner.h"
+#include <paxsim/planner.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 void PlanRing(FamilyPlanner& family, const Spell& spell) {
   if (family.frame.nodes < 3) return;
@@ -78,4 +78,4 @@ void PlanCorruption(FamilyPlanner& family, const Spell& spell) {
   family.plan.push_back({.at = spell.end, .kind = faults::kCorruptFrames});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

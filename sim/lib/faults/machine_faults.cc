@@ -1,7 +1,7 @@
 // Clock errors, and stalled and slow disks.
-#include "sim/lib/faults/planner.h"
+#include <paxsim/planner.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Returns a uniformly distributed number in [-most, most].
@@ -52,4 +52,4 @@ void PlanSlowDisk(FamilyPlanner& family, const Spell& spell) {
   family.plan.push_back({.at = spell.end, .kind = faults::kSlowDisk, .node = node});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,7 +1,7 @@
 // Partitions and bad links.
-#include "sim/lib/faults/planner.h"
+#include <paxsim/planner.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Draws a non-empty proper subset of the nodes. A single node is a side by itself.
@@ -46,4 +46,4 @@ void PlanBadLinks(FamilyPlanner& family, const Spell& spell) {
       {.at = spell.end, .kind = faults::kLinks, .links = family.frame.normal_links});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

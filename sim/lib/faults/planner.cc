@@ -1,11 +1,11 @@
-#include "sim/lib/faults/planner.h"
+#include <paxsim/planner.h>
 
 #include <algorithm>
 #include <bit>
 
 #include "core/base/planted_bug.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 bool FamilyPlanner::NextSpell(Spell& spell) {
   // The gap between two starts is up to twice the mean. Spells of one family may overlap, because
@@ -81,4 +81,4 @@ void SortPlan(FaultPlan& plan) {
                    [](const Fault& a, const Fault& b) { return a.at < b.at; });
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,7 +1,7 @@
 // Crashes of nodes and of zones.
-#include "sim/lib/faults/planner.h"
+#include <paxsim/planner.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // The approximate duration of a node's start. A crash within this time interrupts the recovery.
@@ -69,4 +69,4 @@ void PlanZoneOutage(FamilyPlanner& family, const Spell& spell) {
   }
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

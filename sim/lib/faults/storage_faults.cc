@@ -1,8 +1,8 @@
 // Disk faults: bad reads and damage to stored data.
 
-#include "sim/lib/faults/planner.h"
+#include <paxsim/planner.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Plans one fault of `kind` on a node whose disk may be damaged.
 void PlanDamage(FamilyPlanner& family, const Spell& spell, FaultKind kind, uint64_t amount_max) {
@@ -47,4 +47,4 @@ void PlanWipe(FamilyPlanner& family, const Spell& spell) {
   family.plan.push_back({.at = spell.end, .kind = faults::kRestart, .node = node});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

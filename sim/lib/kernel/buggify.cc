@@ -1,6 +1,6 @@
-#include "sim/lib/kernel/buggify.h"
+#include <paxsim/buggify.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // An active point fires once in 2 to 128 visits. Some bugs need it to fire nearly always, and
@@ -48,4 +48,4 @@ Counts Buggify::counts() const {
   return counts;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

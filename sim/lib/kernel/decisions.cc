@@ -1,9 +1,9 @@
-#include "sim/lib/kernel/decisions.h"
+#include <paxsim/decisions.h>
 
 #include <algorithm>
 #include <cstdlib>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 uint64_t Decisions::SeedOf(uint32_t purpose, const Occasion& occasion) const {
   const uint64_t who = static_cast<uint64_t>(purpose) << 32 | occasion.stream;
@@ -76,4 +76,4 @@ uint64_t SimRandom::Next(Draw purpose) {
       .Next();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

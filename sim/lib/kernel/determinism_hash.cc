@@ -1,10 +1,9 @@
-#include "sim/lib/kernel/determinism_hash.h"
+#include <paxsim/determinism_hash.h>
 
 #include "core/base/check.h"
-#include "core/base/codec.h"
 #include "core/base/crc32c.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 struct Item {
@@ -18,26 +17,46 @@ struct Item {
 // Only draws and notes carry a value.
 bool HasValue(EventKind kind) { return kind == EventKind::kDraw || kind == EventKind::kNote; }
 
+// Appends `value` in groups of seven bits, the lowest first. The high bit of a byte means that more
+// follow.
+void AppendNumber(std::string& log, uint64_t value) {
+  for (; value >= 0x80; value >>= 7) log.push_back(static_cast<char>(value | 0x80));
+  log.push_back(static_cast<char>(value));
+}
+
 // Reads the items of a log one by one.
 class LogReader {
  public:
-  explicit LogReader(std::string_view log) : decoder_(log) {}
+  explicit LogReader(std::string_view log) : rest_(log) {}
 
   // Returns the next item, or nullopt at the end of the log or if the rest is damaged.
   std::optional<Item> Next() {
-    if (decoder_.Finished()) return std::nullopt;
-    at_ = at_ + Nanoseconds(static_cast<int64_t>(decoder_.Varint()));
-    const uint64_t kind = decoder_.Varint();
-    const uint64_t actor = decoder_.Varint();
+    if (rest_.empty()) return std::nullopt;
+    at_ = at_ + Nanoseconds(static_cast<int64_t>(TakeNumber()));
+    const uint64_t kind = TakeNumber();
+    const uint64_t actor = TakeNumber();
     Item item{at_, static_cast<EventKind>(kind), ActorId(static_cast<uint32_t>(actor)), 0};
-    if (HasValue(item.kind)) item.value = decoder_.Fixed64();
-    if (!decoder_.ok()) return std::nullopt;
+    if (HasValue(item.kind)) item.value = TakeNumber();
+    if (damaged_) return std::nullopt;
     return item;
   }
-  bool damaged() const { return !decoder_.ok(); }
+  bool damaged() const { return damaged_; }
 
  private:
-  Decoder decoder_;
+  uint64_t TakeNumber() {
+    uint64_t value = 0;
+    for (int shift = 0; shift < 64 && !rest_.empty(); shift += 7) {
+      const auto byte = static_cast<uint8_t>(rest_.front());
+      rest_.remove_prefix(1);
+      value |= uint64_t{byte & 0x7Fu} << shift;
+      if (byte < 0x80) return value;
+    }
+    damaged_ = true;
+    return 0;
+  }
+
+  std::string_view rest_;
+  bool damaged_ = false;
   Instant at_;
 };
 
@@ -72,11 +91,11 @@ void DeterminismHash::StartRecording() {
 }
 
 void DeterminismHash::Record(EventKind kind, ActorId actor, uint64_t value) {
-  PutVarint(log_, static_cast<uint64_t>((now_ - recorded_at_).ns));
+  AppendNumber(log_, static_cast<uint64_t>((now_ - recorded_at_).ns));
   recorded_at_ = now_;
-  PutVarint(log_, static_cast<uint64_t>(kind));
-  PutVarint(log_, actor.value());
-  if (HasValue(kind)) PutFixed64(log_, value);
+  AppendNumber(log_, static_cast<uint64_t>(kind));
+  AppendNumber(log_, actor.value());
+  if (HasValue(kind)) AppendNumber(log_, value);
 }
 
 std::optional<std::string> FirstDifference(std::string_view log_a, std::string_view log_b,
@@ -101,4 +120,4 @@ std::optional<std::string> FirstDifference(std::string_view log_a, std::string_v
   }
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

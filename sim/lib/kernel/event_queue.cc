@@ -1,11 +1,11 @@
-#include "sim/lib/kernel/event_queue.h"
+#include <paxsim/event_queue.h>
 
 #include <algorithm>
 #include <utility>
 
 #include "core/base/check.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr size_t kArity = 4;
@@ -251,4 +251,4 @@ std::optional<Instant> EventQueue::NextTime() {
   return std::max(now_, Instant{first->time});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,8 +1,8 @@
-#include "sim/lib/kernel/sim_random.h"
+#include <paxsim/sim_random.h>
 
 #include "core/base/check.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 __extension__ using Product = unsigned __int128;
@@ -70,4 +70,4 @@ Duration Sample(const LatencyModel& model, RandomStream& stream) {
   return latency + latency * stream.stretch() / 1000;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,6 +1,6 @@
-#include "sim/lib/machines/disk_faults.h"
+#include <paxsim/disk_faults.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 void LoseNextWrites(Simulation& simulation, NodeId node, uint32_t count) {
   for (Host* host : simulation.hosts(node)) host->disk().LoseNextWrites(count);
@@ -57,4 +57,4 @@ void LoseFile(Simulation& simulation, NodeId node, uint32_t which, bool old) {
   for (Host* host : simulation.hosts(node)) host->LoseFile(which, old);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,11 +1,11 @@
-#include "sim/lib/machines/host.h"
+#include <paxsim/host.h>
+#include <paxsim/simulation.h>
 
 #include <utility>
 
 #include "core/base/check.h"
-#include "sim/lib/machines/simulation.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 Host::Host(Simulation* simulation, NodeId node, std::string name)
     : simulation_(simulation),
@@ -99,4 +99,4 @@ void Host::LoseFile(uint32_t which, bool old) {
   if (!files.empty()) disk_.LoseFile(files[which % files.size()], old);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,6 +1,6 @@
 #include "sim/lib/machines/network_faults.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 void SetLinkCut(Simulation& simulation, NodeId a, NodeId b, bool cut) {
   simulation.network().SetBlocked(a, b, cut);
@@ -38,4 +38,4 @@ void MakeRing(Simulation& simulation, uint32_t variant) {
   }
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,11 +2,11 @@
 #ifndef PAXOSSTORE_SIM_LIB_MACHINES_NETWORK_FAULTS_H_
 #define PAXOSSTORE_SIM_LIB_MACHINES_NETWORK_FAULTS_H_
 
+#include <paxsim/simulation.h>
+
 #include <cstdint>
 
-#include "sim/lib/machines/simulation.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Blocks the link between the two nodes in both directions, or opens it again.
 void SetLinkCut(Simulation& simulation, NodeId a, NodeId b, bool cut);
@@ -21,6 +21,6 @@ void LimitBandwidth(Simulation& simulation, NodeId node, uint64_t bytes_per_seco
 // ring or the link.
 void MakeRing(Simulation& simulation, uint32_t variant);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_MACHINES_NETWORK_FAULTS_H_

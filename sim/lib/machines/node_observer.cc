@@ -1,6 +1,6 @@
-#include "sim/lib/machines/node_observer.h"
+#include <paxsim/observers.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr std::string_view kChangeVerbs[] = {"starts",    "serves", "loses power",
@@ -15,4 +15,4 @@ std::string InWords(NodeChange change, std::string_view why) {
          (why.empty() ? "" : ": " + std::string(why));
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -5,7 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // A file as a process would read it. `bytes` leaves out the preallocated zeros at its end.
@@ -52,4 +52,4 @@ std::vector<std::string> DescribePowerCut(const DiskModel& disk, absl::FunctionR
   return lines;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

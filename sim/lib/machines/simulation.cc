@@ -1,4 +1,7 @@
-#include "sim/lib/machines/simulation.h"
+#include <paxsim/check_guard.h>
+#include <paxsim/judge.h>
+#include <paxsim/sim_network.h>
+#include <paxsim/simulation.h>
 
 #include <algorithm>
 #include <optional>
@@ -6,17 +9,14 @@
 
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
-#include "sim/lib/kernel/breakpoints.h"
-#include "sim/lib/kernel/check_guard.h"
 #include "sim/lib/machines/power_cut.h"
-#include "sim/lib/network/described_payload.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 Simulation::Simulation(uint64_t seed, const LinkOptions& link, const DiskOptions& disk)
     : seed_(seed), normal_link_(link), normal_disk_(disk) {
   network_.SetAllLinks(link);
-  network_.set_on_send([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+  network_.set_on_send([this](NodeId from, ShardNumber shard, NodeId to, const Frame& frame) {
     if (hash_.covers_contents()) {
       if (const auto* const described = dynamic_cast<const DescribedPayload*>(frame.get()))
         hash_.MixContents(queue_.running(), described->contents(), to.value());
@@ -48,9 +48,9 @@ std::vector<NodeId> Simulation::client_machines() const {
   return clients;
 }
 
-ShardId Simulation::Attach(NodeId node, Host* host) {
+ShardNumber Simulation::Attach(NodeId node, Host* host) {
   MachineOf(node).hosts.push_back(host);
-  return ShardId(static_cast<uint32_t>(hosts(node).size() - 1));
+  return ShardNumber(static_cast<uint32_t>(hosts(node).size() - 1));
 }
 
 void Simulation::Notify(NodeId node, NodeChange change, std::string_view why) {
@@ -330,4 +330,4 @@ uint64_t Simulation::starts() const {
   return sum;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

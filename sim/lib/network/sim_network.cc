@@ -1,25 +1,24 @@
-#include "sim/lib/network/sim_network.h"
+#include <paxsim/sim_network.h>
 
 #include <algorithm>
 #include <utility>
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/lib/network/described_payload.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Returns the Occasion::stream for choices about a frame.
-uint32_t StreamOf(NodeId from, ShardId shard, NodeId to) {
+uint32_t StreamOf(NodeId from, ShardNumber shard, NodeId to) {
   return from.value() << 16 | to.value() << 8 | shard.value();
 }
 
 }  // namespace
 
 bool IsStreamOfLink(uint32_t stream, NodeId from, NodeId to) {
-  return (stream | StreamOf(NodeId(), ShardId(0xFF), NodeId())) ==
-         StreamOf(from, ShardId(0xFF), to);
+  return (stream | StreamOf(NodeId(), ShardNumber(0xFF), NodeId())) ==
+         StreamOf(from, ShardNumber(0xFF), to);
 }
 
 NetworkModel::NetworkModel(EventQueue* queue, Decisions* decisions)
@@ -41,13 +40,13 @@ NetworkModel::Link& NetworkModel::LinkOf(NodeId from, NodeId to) {
   return links_[from.value() * nodes_ + to.value()];
 }
 
-NetworkModel::Port* NetworkModel::FindPort(NodeId node, ShardId shard) {
+NetworkModel::Port* NetworkModel::FindPort(NodeId node, ShardNumber shard) {
   if (node.value() >= ports_.size()) return nullptr;
   std::vector<Port>& shards = ports_[node.value()];
   return shard.value() < shards.size() ? &shards[shard.value()] : nullptr;
 }
 
-std::unique_ptr<SimNetwork> NetworkModel::Attach(NodeId node, ShardId shard, ActorId actor) {
+std::unique_ptr<SimNetwork> NetworkModel::Attach(NodeId node, ShardNumber shard, ActorId actor) {
   if (node.value() >= ports_.size()) ports_.resize(node.value() + 1);
   std::vector<Port>& shards = ports_[node.value()];
   if (shard.value() >= shards.size()) shards.resize(shard.value() + 1);
@@ -61,7 +60,7 @@ std::unique_ptr<SimNetwork> NetworkModel::Attach(NodeId node, ShardId shard, Act
 
 // Removes the shard's endpoint. Frames that the process has sent may still be buffered in its
 // machine, and be lost with it.
-void NetworkModel::Detach(NodeId node, ShardId shard) {
+void NetworkModel::Detach(NodeId node, ShardNumber shard) {
   FindPort(node, shard)->endpoint = nullptr;
   for (uint32_t other = 0; other < nodes_; ++other) {
     if (NodeId(other) == node) continue;
@@ -106,7 +105,7 @@ void NetworkModel::SetBlocked(NodeId from, NodeId to, bool blocked) {
 }
 
 RandomStream NetworkModel::ChooseForLink(Purpose purpose, Link& link, NodeId from, NodeId to) {
-  const uint32_t stream = StreamOf(from, ShardId(0xFF), to);  // no frame uses this shard id
+  const uint32_t stream = StreamOf(from, ShardNumber(0xFF), to);  // no frame uses this shard id
   return decisions_->At(purpose, link.moments.Next(stream, queue_->now()));
 }
 
@@ -184,12 +183,12 @@ void NetworkModel::ResetConnection(NodeId from, NodeId to) {
 void NetworkModel::ResetSilentConnection(NodeId from, NodeId to) {
   ++LinkOf(from, to).connection;
   Dial(from, to);
-  for (ShardId shard(0); shard != kStreamShard && FindPort(from, shard); shard = shard.Next()) {
+  for (ShardNumber shard(0); shard != kStreamShard && FindPort(from, shard); shard = shard.Next()) {
     NotifyOfBreak(from, shard, to);
   }
 }
 
-void NetworkModel::NotifyOfBreak(NodeId from, ShardId shard, NodeId to) {
+void NetworkModel::NotifyOfBreak(NodeId from, ShardNumber shard, NodeId to) {
   const Port* const port = FindPort(from, shard);
   if (port == nullptr || port->endpoint == nullptr || port->endpoint->on_break_ == nullptr) return;
   queue_->Schedule(queue_->now(), port->actor, EventKind::kWorld, [this, from, shard, to] {
@@ -327,7 +326,7 @@ void NetworkModel::End(uint64_t* counter, FrameNumber number, FrameEnd end, bool
   if (observer_ != nullptr) observer_->OnFrameEnd(number, end, travelled);
 }
 
-void NetworkModel::Send(NodeId from, ShardId shard, NodeId to, Frame frame) {
+void NetworkModel::Send(NodeId from, ShardNumber shard, NodeId to, Frame frame) {
   if (on_send_) on_send_(from, shard, to, frame);
   Link& link = LinkOf(from, to);
   ++link.counters.sent;
@@ -362,7 +361,7 @@ Duration NetworkModel::WaitForTheOtherWay(NodeId from, NodeId to, RandomStream& 
   return delay.Between({}, queued);
 }
 
-void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, ShardId shard,
+void NetworkModel::Launch(Link& link, const Occasion& occasion, NodeId from, ShardNumber shard,
                           NodeId to, Frame frame, FrameNumber number) {
   const Port* port = FindPort(to, shard);
   if (port == nullptr) {
@@ -471,7 +470,7 @@ void NetworkModel::Arrive(uint32_t flight) {
   endpoint->handler_(arrived.from, std::move(arrived.frame));
 }
 
-SimNetwork::SimNetwork(NetworkModel* model, NodeId node, ShardId shard, ActorId actor)
+SimNetwork::SimNetwork(NetworkModel* model, NodeId node, ShardNumber shard, ActorId actor)
     : model_(model), node_(node), shard_(shard), actor_(actor), life_(model->queue_->life(actor)) {}
 
 SimNetwork::~SimNetwork() { model_->Detach(node_, shard_); }
@@ -488,4 +487,37 @@ uint64_t SimNetwork::Underway(NodeId to) const { return model_->Underway(node_, 
 
 void SimNetwork::SetHandler(Handler handler) { handler_ = std::move(handler); }
 
-}  // namespace paxosstore::sim
+std::string DefaultAddress(NodeId machine) {
+  return "10.0." + std::to_string(machine.value() / 256) + "." +
+         std::to_string(machine.value() % 256);
+}
+
+void AddressTable::Assign(NodeId machine, const std::string& address) {
+  if (const std::optional<NodeId> owner = MachineAt(address)) addresses_.erase(*owner);
+  addresses_[machine] = address;
+}
+
+std::string AddressTable::AddressOf(NodeId machine) const {
+  const auto found = addresses_.find(machine);
+  return found == addresses_.end() ? "" : found->second;
+}
+
+std::optional<NodeId> AddressTable::MachineAt(const std::string& address) const {
+  if (address.empty()) return std::nullopt;
+  for (const auto& [machine, assigned] : addresses_) {
+    if (assigned == address) return machine;
+  }
+  return std::nullopt;
+}
+
+void AddressTable::SetName(const std::string& name, std::vector<std::string> addresses) {
+  names_[name] = std::move(addresses);
+}
+
+std::vector<std::string> AddressTable::Resolve(const std::string& name) const {
+  if (name == "localhost") return {"127.0.0.1"};
+  const auto found = names_.find(name);
+  return found == names_.end() ? std::vector<std::string>() : found->second;
+}
+
+}  // namespace paxsim

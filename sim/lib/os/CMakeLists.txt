@@ -1,4 +1,4 @@
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
-paxosstore_library(sim_os
-  SOURCES host.cc program.cc replace_file.cc worker_pool.cc
-  LINK core_base absl::status absl::statusor Boost::headers Threads::Threads)
+paxosstore_library(paxsim_os
+  SOURCES os.cc replace_file.cc
+  LINK paxsim_runtime absl::status absl::statusor Boost::headers Threads::Threads)

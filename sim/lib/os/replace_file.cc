@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 namespace fs = std::filesystem;
 
@@ -21,4 +21,4 @@ absl::Status ReplaceFile(const std::string& path, const std::string& contents) {
   return absl::UnavailableError(path + ": cannot be written");
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

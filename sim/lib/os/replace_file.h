@@ -6,12 +6,12 @@
 
 #include "absl/status/status.h"
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 
 // Replaces the file at `path` atomically. A path that is not a regular file, such as /dev/stdout,
 // is written in place.
 [[nodiscard]] absl::Status ReplaceFile(const std::string& path, const std::string& contents);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_OS_REPLACE_FILE_H_

@@ -1,6 +1,8 @@
 #include "sim/lib/posix/call.h"
 
 #include <fcntl.h>
+#include <paxsim/detail/guard.h>
+#include <paxsim/node.h>
 #include <paxsim/posix.h>
 
 #include <cerrno>
@@ -11,8 +13,6 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
-#include "sim/lib/process/guard.h"
-#include "sim/lib/process/node.h"
 
 namespace paxsim::posix {
 namespace {
@@ -52,7 +52,7 @@ void LogCall(Process& process, const char* call, std::string_view subject, Resul
       absl::StrCat("calls ", call, " ", subject.empty() ? "." : std::string(subject), outcome);
   // The disk itself reports the changes that succeed, so a story needs only the errors.
   Simulation& simulation = node->simulation();
-  if (result < 0) return simulation.Remark(node->id(), text, paxosstore::sim::Topic::kFile);
+  if (result < 0) return simulation.Remark(node->id(), text, Topic::kFile);
   if (simulation.tracing()) simulation.Trace(node->name() + " " + text);
 }
 

@@ -2,9 +2,8 @@
 #ifndef PAXOSSTORE_SIM_LIB_POSIX_CLOCKS_H_
 #define PAXOSSTORE_SIM_LIB_POSIX_CLOCKS_H_
 
+#include <paxsim/process.h>
 #include <time.h>
-
-#include "sim/lib/process/process.h"
 
 namespace paxsim::posix {
 

@@ -2,6 +2,9 @@
 //
 // A simulated process never changes the real object. Its locks are entries in a table, so a fiber
 // can block while it holds one, and a crash releases them all, even those in global variables.
+#include "sim/lib/posix/libc.h"
+
+#include <paxsim/detail/guard.h>
 #include <pthread.h>
 
 #include <algorithm>
@@ -11,8 +14,6 @@
 
 #include "sim/lib/posix/call.h"
 #include "sim/lib/posix/clocks.h"
-#include "sim/lib/posix/libc.h"
-#include "sim/lib/process/guard.h"
 
 // The linker defines the bounds of the executable's code.
 extern "C" const char __executable_start[], etext[];

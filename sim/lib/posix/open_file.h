@@ -3,6 +3,7 @@
 #ifndef PAXOSSTORE_SIM_LIB_POSIX_OPEN_FILE_H_
 #define PAXOSSTORE_SIM_LIB_POSIX_OPEN_FILE_H_
 
+#include <paxsim/process.h>
 #include <sys/stat.h>
 
 #include <cstdint>
@@ -11,8 +12,6 @@
 #include <string>
 #include <string_view>
 #include <vector>
-
-#include "sim/lib/process/process.h"
 
 namespace paxsim::posix {
 

@@ -1,3 +1,3 @@
-paxosstore_library(sim_process
-  SOURCES blocking_streams.cc guard.cc node.cc process.cc show.cc
-  LINK sim_streams sim_trace absl::cleanup absl::str_format Boost::headers ${CMAKE_DL_LIBS})
+paxosstore_library(paxsim_process
+  SOURCES guard.cc node.cc process.cc show.cc
+  LINK paxsim_streams paxsim_trace absl::cleanup absl::str_format Boost::headers ${CMAKE_DL_LIBS})

@@ -1,8 +1,10 @@
-#include "sim/lib/process/guard.h"
-
 #include <assert.h>
 #include <dlfcn.h>
 #include <execinfo.h>
+#include <paxsim/detail/guard.h>
+#include <paxsim/process.h>
+#include <paxsim/run_result.h>
+#include <paxsim/runtime/hooks.h>
 #include <setjmp.h>
 #include <signal.h>
 
@@ -16,14 +18,10 @@
 
 #include "absl/base/config.h"
 #include "absl/strings/str_format.h"
-#include "core/base/check.h"
-#include "sim/lib/process/process.h"
-#include "sim/lib/run/run_result.h"
 
 #ifdef ABSL_HAVE_ADDRESS_SANITIZER
+#include <paxsim/judge.h>
 #include <sanitizer/asan_interface.h>
-
-#include "sim/lib/kernel/stack.h"
 #endif
 
 namespace paxsim {
@@ -92,15 +90,15 @@ struct Guard {
     action.sa_flags = SA_ONSTACK | SA_NODEFER;
     for (size_t i = 0; i < std::size(kSignals); ++i)
       sigaction(kSignals[i], &action, &old_actions[i]);
-    old_check_handler = paxosstore::SetCheckFailureHandler(
-        [](const std::string& message) { Die("check", message); });
+    old_check_handler =
+        SetCheckFailureHandler([](const std::string& message) { Die("check", message); });
     backtrace(last.frames.data(),
               1);  // The first call loads a library, which a handler must not do.
   }
   ~Guard() {
     innermost = outer;
     if (outer != nullptr) return;
-    paxosstore::SetCheckFailureHandler(old_check_handler);
+    SetCheckFailureHandler(old_check_handler);
     for (size_t i = 0; i < std::size(kSignals); ++i)
       sigaction(kSignals[i], &old_actions[i], nullptr);
     sigaltstack(&old_stack, nullptr);
@@ -111,7 +109,7 @@ struct Guard {
   GuardedStack own_stack;
   stack_t old_stack;
   struct sigaction old_actions[std::size(kSignals)];
-  paxosstore::CheckFailureHandler old_check_handler = nullptr;
+  CheckFailureHandler old_check_handler = nullptr;
 };
 
 __attribute__((noinline)) void Escape(int signal) {
@@ -133,7 +131,7 @@ std::string FunctionAt(void* address) {
   for (const char* runtime : {"libc.so", "libstdc++.so", "libasan.so", "libgcc_s.so"}) {
     if (file.starts_with(runtime)) return "";
   }
-  const std::string function = paxosstore::sim::FunctionNameAt(address);
+  const std::string function = FunctionNameAt(address);
   if (function.empty()) {
     return absl::StrFormat("%s+%#x", std::string(file),
                            static_cast<char*>(address) - static_cast<char*>(module.dli_fbase));
@@ -165,7 +163,7 @@ Death Describe() {
   const std::string top = stack.empty() ? "" : " in " + stack.front();
   if (last.signal == SIGALRM) {
     death = {
-        paxosstore::sim::kRunHung,
+        kRunHung,
         "the run exceeded Options::real_time_limit" + top +
             "; does the code loop for ever, or wait for a real lock that a blocked fiber holds?"};
   } else if (last.signal != 0) {

@@ -1,13 +1,13 @@
-#include "sim/lib/process/node.h"
+#include <paxsim/detail/guard.h>
+#include <paxsim/node.h>
 
 #include "absl/strings/ascii.h"
 #include "core/base/status_macros.h"
-#include "sim/lib/process/guard.h"
 
 namespace paxsim {
 namespace {
 
-constexpr paxosstore::ShardId kEnvelopeShard(1);
+constexpr ShardNumber kEnvelopeShard(1);
 
 }  // namespace
 

@@ -1,26 +1,25 @@
-#include "sim/lib/process/process.h"
-
 #include <cxxabi.h>
+#include <paxsim/check_guard.h>
+#include <paxsim/detail/guard.h>
+#include <paxsim/process.h>
+#include <paxsim/runtime/fiber.h>
 
 #include <algorithm>
 #include <cstdlib>
 #include <list>
 #include <map>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/base/config.h"
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
-#include "core/base/fiber.h"
-#include "sim/lib/kernel/check_guard.h"
-#include "sim/lib/process/guard.h"
+#include "core/base/status_macros.h"
 #include "sim/lib/streams/stream_stack.h"
 
 namespace paxsim {
 namespace {
-
-using paxosstore::Fiber;
-using paxosstore::FiberStackPtr;
 
 // The simulation whose event is running, or null. Only the thread that runs it sees it.
 constinit thread_local Simulation* running_simulation = nullptr;
@@ -76,9 +75,9 @@ struct Process::Task {
   bool active = false;  // whether a call of Resume is running the fiber
   // The values that LeaveFiber restores.
   Process* outer_process = nullptr;
-  paxosstore::CheckFailureHandler outer_handler = nullptr;
-  std::optional<paxosstore::sim::CheckFailed> failed_check;  // a CHECK that Resume has to report
-  uint32_t skipped_waits = 0;  // the blocking calls that have returned at once
+  CheckFailureHandler outer_handler = nullptr;
+  std::optional<CheckFailed> failed_check;  // a CHECK that Resume has to report
+  uint32_t skipped_waits = 0;               // the blocking calls that have returned at once
 };
 
 struct Process::Life {
@@ -91,7 +90,7 @@ struct Process::Life {
   std::vector<std::pair<std::type_index, std::shared_ptr<void>>> objects;
   std::unique_ptr<ProcessStreams> streams;
   // The event queue's number for this life of the process, which each crash or kill increases.
-  paxosstore::sim::Life number;
+  paxsim::Life number;
   bool watches_events = false;
   bool serves = false;
   Life* previous = nullptr;  // links the abandoned lives, so that leak checkers do not report them
@@ -288,8 +287,8 @@ void Process::Resume(Task* task) {
     life_->tasks.erase(task->position);
   } else if (task->failed_check.has_value()) {
     try {
-      paxosstore::internal_check::FailWith(task->failed_check->message);
-    } catch (paxosstore::sim::CheckFailed& failed) {
+      internal_check::FailWith(task->failed_check->message);
+    } catch (CheckFailed& failed) {
       failed.stack = task->failed_check->stack;  // The CHECK has failed on the fiber's stack.
       throw;
     }
@@ -299,14 +298,14 @@ void Process::Resume(Task* task) {
 
 void Process::EnterFiber(Task* task) {
   task->outer_process = std::exchange(running_process, this);
-  task->outer_handler = paxosstore::SetCheckFailureHandler(&Process::OnCheckFailure);
+  task->outer_handler = SetCheckFailureHandler(&Process::OnCheckFailure);
   // The default handler aborts, and the stack of the fiber then shows the cause.
-  if (task->outer_handler == nullptr && !ended()) paxosstore::SetCheckFailureHandler(nullptr);
+  if (task->outer_handler == nullptr && !ended()) SetCheckFailureHandler(nullptr);
 }
 
 void Process::LeaveFiber(Task* task) {
   running_process = task->outer_process;
-  paxosstore::SetCheckFailureHandler(task->outer_handler);
+  SetCheckFailureHandler(task->outer_handler);
 }
 
 // An exception on the fiber might never arrive, because a destructor on its way may wait for
@@ -314,7 +313,7 @@ void Process::LeaveFiber(Task* task) {
 void Process::OnCheckFailure(const std::string& message) {
   Process& process = *running_process;
   if (!process.ended()) {
-    process.life_->current->failed_check = paxosstore::sim::CheckFailed{message};
+    process.life_->current->failed_check = CheckFailed{message};
     process.Yield();
   }
   throw ProcessEnded();
@@ -444,6 +443,63 @@ void* Process::FindAs(std::type_index type) const {
     if (kept->first == type) return kept->second.get();
   }
   return nullptr;
+}
+
+namespace {
+
+Process& Caller() {
+  if (Process::Current() == nullptr) Die("misuse", "a stream was used outside a process");
+  return *Process::Current();
+}
+
+template <typename T, typename Start>
+T AwaitOrReset(Stream& stream, Duration timeout, Start start) {
+  std::optional<T> result;
+  start([&result](T value) { result = std::move(value); });
+  const auto has_ended = [&result] { return result.has_value(); };
+  if (Caller().WaitUntil(has_ended, timeout)) return *std::move(result);
+  stream.Reset();
+  Caller().WaitUntil(has_ended);  // The completion refers to this frame.
+  return absl::DeadlineExceededError("the stream has timed out");
+}
+
+}  // namespace
+
+absl::StatusOr<std::unique_ptr<Stream>> Connect(NodeId node, uint16_t port) {
+  std::string address = Caller().simulation().addresses().AddressOf(node);
+  if (address.empty()) address = DefaultAddress(node);
+  std::unique_ptr<Pending> attempt;
+  return Caller().Await<absl::StatusOr<std::unique_ptr<Stream>>>([&](auto done) {
+    attempt = Caller().streams().Connect({address, port}, done);
+  });
+}
+
+absl::StatusOr<std::unique_ptr<Stream>> Accept(Listener& listener) {
+  return Caller().Await<absl::StatusOr<std::unique_ptr<Stream>>>(
+      [&](auto done) { listener.Accept(done); });
+}
+
+absl::StatusOr<std::string> Read(Stream& stream, size_t max_bytes, Duration timeout) {
+  constexpr size_t kBufferBytesMax = 64 << 10;
+  std::string buffer(std::min(max_bytes, kBufferBytesMax), '\0');
+  const auto bytes = AwaitOrReset<absl::StatusOr<size_t>>(
+      stream, timeout, [&](auto done) { stream.Read(buffer, done); });
+  if (!bytes.ok()) return bytes.status();
+  return buffer.substr(0, *bytes);
+}
+
+absl::Status Write(Stream& stream, std::string bytes, Duration timeout) {
+  Process& caller = Caller();
+  const Instant begin = caller.clock().Now();
+  for (std::string_view rest = bytes; !rest.empty();) {
+    ASSIGN_OR_RETURN(const size_t written, stream.TryWrite(rest));
+    rest.remove_prefix(written);
+    if (written > 0) continue;
+    const Duration left = timeout == kForever ? kForever : timeout - (caller.clock().Now() - begin);
+    RETURN_IF_ERROR(
+        AwaitOrReset<absl::Status>(stream, left, [&](auto done) { stream.WaitWritable(done); }));
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace paxsim

@@ -1,4 +1,4 @@
-#include "sim/lib/process/show.h"
+#include <paxsim/show.h>
 
 #include <boost/core/demangle.hpp>
 

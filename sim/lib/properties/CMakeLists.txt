@@ -1,7 +1,7 @@
 # The generators do not need a Sim, so the store uses them too.
-paxosstore_library(sim_generators
+paxosstore_library(paxsim_generators
   SOURCES generators.cc
-  LINK sim_faults rapidcheck)
-paxosstore_library(sim_properties
+  LINK paxsim_faults rapidcheck)
+paxosstore_library(paxsim_properties
   SOURCES check_run.cc
-  LINK sim_generators sim_test_cases rapidcheck GTest::gtest)
+  LINK paxsim_generators paxsim_test_cases rapidcheck GTest::gtest)

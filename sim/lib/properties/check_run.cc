@@ -1,5 +1,5 @@
-#include "sim/lib/properties/check_run.h"
-
+#include <paxsim/detail/guard.h>
+#include <paxsim/properties.h>
 #include <paxsim/test.h>
 
 #include <algorithm>
@@ -8,7 +8,6 @@
 
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_join.h"
-#include "sim/lib/process/guard.h"
 
 namespace paxsim {
 namespace {

@@ -1,13 +1,12 @@
-#include "sim/lib/properties/generators.h"
+#include <paxsim/generators.h>
+#include <paxsim/properties.h>
 
 #include <algorithm>
 #include <stdexcept>
 #include <string>
 #include <tuple>
 
-#include "sim/lib/properties/timeline.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr uint32_t kFaultSpaceNodesMax = 31;  // Fault::nodes is a mask of 32 bits.
@@ -186,4 +185,4 @@ void showValue(const FaultPlan& plan, std::ostream& out) {
   for (const Fault& fault : plan) out << rc::toString(fault) << "\n";
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

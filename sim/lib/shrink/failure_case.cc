@@ -6,7 +6,7 @@
 
 #include "absl/strings/str_format.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 std::optional<FailureCase> Capture(const Case& scenario, uint64_t seed,
                                    const RunSettings& settings) {
@@ -70,4 +70,4 @@ std::string DescribeSize(const Case& scenario) {
   return text;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

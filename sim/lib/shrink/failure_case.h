@@ -1,6 +1,8 @@
-// Captures a failing run as a FailureCase (sim/lib/run/subject.h), repeats it, and describes it.
+// Captures a failing run as a FailureCase (paxsim/case.h), repeats it, and describes it.
 #ifndef PAXOSSTORE_SIM_LIB_SHRINK_FAILURE_CASE_H_
 #define PAXOSSTORE_SIM_LIB_SHRINK_FAILURE_CASE_H_
+
+#include <paxsim/case.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -8,10 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/lib/run/subject.h"
 #include "sim/lib/shrink/signature.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 inline constexpr size_t kStoryLines = 80;
 
@@ -37,6 +38,6 @@ CaseSize SizeOf(const Case& scenario);
 // Describes the size of a case, as in "2 fault events, 3 operations of clients, 3 nodes, ...".
 std::string DescribeSize(const Case& scenario);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_FAILURE_CASE_H_

@@ -1,10 +1,10 @@
-#include "sim/lib/shrink/minimise.h"
+#include <paxsim/minimise.h>
 
 #include <algorithm>
 #include <numeric>
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 std::vector<size_t> Without(const std::vector<size_t>& list, size_t from, size_t size) {
@@ -65,4 +65,4 @@ std::vector<size_t> Minimise(size_t count,
   return kept;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -6,7 +6,7 @@
 
 #include "absl/strings/str_format.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 bool FailsAlike(const FailureCase& failing, const RunResult& result) {
   return result.failure.has_value() && result.failure->oracle == failing.failure.oracle;
@@ -69,4 +69,4 @@ std::optional<uint32_t> FindFailingNeighbour(
   return std::nullopt;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -11,7 +11,7 @@
 
 #include "sim/lib/shrink/failure_case.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 inline constexpr uint32_t kNeighboursByDefault = 100;
 
@@ -43,6 +43,6 @@ std::optional<uint32_t> FindFailingNeighbour(
     const FailureCase& failing, uint32_t count = kNeighboursByDefault,
     const std::function<void(uint32_t, const RunResult&)>& each = {});
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_NEIGHBOURS_H_

@@ -1,12 +1,12 @@
 #include "sim/lib/shrink/premises.h"
 
+#include <paxsim/judge.h>
+#include <paxsim/planner.h>
+
 #include <algorithm>
 #include <string_view>
 
-#include "sim/lib/faults/planner.h"
-#include "sim/lib/run/stated_oracles.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Returns the part of the message that identifies a stated promise; empty for other oracles.
@@ -72,4 +72,4 @@ bool IsSameViolation(const Failure& a, const Failure& b) {
   return a.oracle == b.oracle && StatementOf(a) == StatementOf(b);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

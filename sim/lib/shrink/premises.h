@@ -1,12 +1,12 @@
 // Keeps shrinking from faking the violation of a promise that a user has stated
-// (sim/lib/run/stated_oracles.h). A correct system also misses an expected answer if the write
+// (paxsim/judge.h). A correct system also misses an expected answer if the write
 // before it is removed, and a latency bound if a crashed node never restarts.
 #ifndef PAXOSSTORE_SIM_LIB_SHRINK_PREMISES_H_
 #define PAXOSSTORE_SIM_LIB_SHRINK_PREMISES_H_
 
 #include "sim/lib/shrink/failure_case.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns false if `candidate`, a smaller version of `failing`, lacks something that the violated
 // promise relies on: the end of a fault that remains, the load of a latency bound, or the faults
@@ -17,6 +17,6 @@ bool KeepsPremises(const FailureCase& failing, const FailureCase& candidate);
 // promise. For an expected answer, the outcome and the writes before it must be equal too.
 bool IsSameViolation(const Failure& a, const Failure& b);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_PREMISES_H_

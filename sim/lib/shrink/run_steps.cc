@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr size_t kRowsBefore = 3, kRowsAfter = 4;
@@ -74,4 +74,4 @@ std::optional<StepDifference> CompareSteps(const std::vector<RunStep>& failing,
   return first;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

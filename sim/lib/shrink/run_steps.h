@@ -2,13 +2,13 @@
 #ifndef PAXOSSTORE_SIM_LIB_SHRINK_RUN_STEPS_H_
 #define PAXOSSTORE_SIM_LIB_SHRINK_RUN_STEPS_H_
 
+#include <paxsim/trace.h>
+
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/lib/trace/trace.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct RunStep {
   WhyResult::Step shown;
@@ -35,6 +35,6 @@ struct StepDifference {
 std::optional<StepDifference> CompareSteps(const std::vector<RunStep>& failing,
                                            const std::vector<RunStep>& passing, Instant end);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_RUN_STEPS_H_

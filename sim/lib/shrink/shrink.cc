@@ -1,14 +1,15 @@
 #include "sim/lib/shrink/shrink.h"
 
+#include <paxsim/minimise.h>
+
 #include <algorithm>
 #include <memory>
 #include <utility>
 
-#include "sim/lib/shrink/minimise.h"
 #include "sim/lib/shrink/neighbours.h"
 #include "sim/lib/shrink/premises.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // A list of choices longer than this explains nothing, so all choices of that purpose then stay
@@ -277,4 +278,4 @@ ShrinkResult Shrink(FailureCase failing, ShrinkOptions options) {
   return Shrinker(std::move(failing), std::move(options)).Run();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

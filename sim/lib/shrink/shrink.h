@@ -1,7 +1,7 @@
 // Shrinks a failing case as long as the same oracle fails: fewer faults, client operations, random
 // choices and nodes, less time, and simpler settings.
 //
-// Every choice depends only on its occasion (sim/lib/kernel/decisions.h). So removing one thing
+// Every choice depends only on its occasion (paxsim/decisions.h). So removing one thing
 // leaves the rest as it was, and most things can be removed without losing the failure.
 #ifndef PAXOSSTORE_SIM_LIB_SHRINK_SHRINK_H_
 #define PAXOSSTORE_SIM_LIB_SHRINK_SHRINK_H_
@@ -12,7 +12,7 @@
 #include "absl/functional/any_invocable.h"
 #include "sim/lib/shrink/failure_case.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct ShrinkOptions {
   uint64_t runs_max = 3000;
@@ -35,6 +35,6 @@ struct ShrinkResult {
 // FailureCase::robustness. REQUIRES: the case fails (as returned by Capture).
 ShrinkResult Shrink(FailureCase failing, ShrinkOptions options = {});
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_SHRINK_H_

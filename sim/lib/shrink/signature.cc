@@ -1,5 +1,7 @@
 #include "sim/lib/shrink/signature.h"
 
+#include <paxsim/judge.h>
+
 #include <algorithm>
 #include <vector>
 
@@ -7,9 +9,8 @@
 #include "absl/strings/match.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
-#include "sim/lib/run/stated_oracles.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr char kCheckFailedText[] = ": CHECK failed: ";
@@ -98,4 +99,4 @@ std::string SignatureOf(const Failure& failure) {
   return failure.oracle + ": " + StatementOf(lines[0]);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

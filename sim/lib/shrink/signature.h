@@ -2,11 +2,11 @@
 #ifndef PAXOSSTORE_SIM_LIB_SHRINK_SIGNATURE_H_
 #define PAXOSSTORE_SIM_LIB_SHRINK_SIGNATURE_H_
 
+#include <paxsim/judge.h>
+
 #include <string>
 
-#include "sim/lib/kernel/judge.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns the oracle and the statement of its message, without what varies between runs. The first
 // line of a message has the form "place: statement: details", in which places and details are
@@ -14,6 +14,6 @@ namespace paxosstore::sim {
 // a failed CHECK is its file and condition, without the line number.
 std::string SignatureOf(const Failure& failure);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_SIGNATURE_H_

@@ -1,5 +1,7 @@
 #include "sim/lib/shrink/why.h"
 
+#include <paxsim/sim_network.h>
+
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -8,12 +10,11 @@
 #include <utility>
 
 #include "absl/strings/str_format.h"
-#include "sim/lib/network/sim_network.h"
 #include "sim/lib/shrink/neighbours.h"
 #include "sim/lib/shrink/premises.h"
 #include "sim/lib/shrink/run_steps.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Of each purpose, at most this many choices are drawn again one by one.
@@ -310,4 +311,4 @@ WhyResult Why(const FailureCase& failing, const WhyOptions& options) {
   return WhySearch(failing, options).Run();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -7,12 +7,12 @@
 #ifndef PAXOSSTORE_SIM_LIB_SHRINK_WHY_H_
 #define PAXOSSTORE_SIM_LIB_SHRINK_WHY_H_
 
+#include <paxsim/case.h>
+
 #include <cstdint>
 #include <functional>
 
-#include "sim/lib/run/subject.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct WhyOptions {
   uint32_t redraws = 12;  // the number of runs for each moment; a single choice gets half as many
@@ -24,6 +24,6 @@ struct WhyOptions {
 // Returns the same result for the same case. REQUIRES: the case fails with `failing.failure`.
 WhyResult Why(const FailureCase& failing, const WhyOptions& options = {});
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SHRINK_WHY_H_

@@ -1,3 +1,3 @@
-paxosstore_library(sim_streams
+paxosstore_library(paxsim_streams
   SOURCES connection.cc process_streams.cc segment.cc socket_table.cc stream_stack.cc
-  LINK core_streams sim_machines absl::strings)
+  LINK paxsim_endpoints paxsim_machines absl::strings)

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 Connection::Connection(ConnectionContext* context, SocketId id, Ends ends)
     : context_(context),
@@ -173,4 +173,4 @@ void Connection::Retransmit() {
   timer_.Start([this] { Retransmit(); });
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

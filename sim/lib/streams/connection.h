@@ -2,6 +2,9 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_CONNECTION_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_CONNECTION_H_
 
+#include <paxsim/event_queue.h>
+#include <paxsim/stream_options.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <deque>
@@ -12,13 +15,11 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "sim/lib/kernel/event_queue.h"
 #include "sim/lib/streams/receive_buffer.h"
 #include "sim/lib/streams/retransmission_timer.h"
 #include "sim/lib/streams/segment.h"
-#include "sim/lib/streams/stream_options.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // The dependencies that all connections of one machine have in common.
 struct ConnectionContext {
@@ -114,6 +115,6 @@ class Connection {
   absl::AnyInvocable<void()> on_change_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_CONNECTION_H_

@@ -10,7 +10,7 @@
 #include "core/base/check.h"
 #include "sim/lib/streams/wakeup.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 absl::Status StreamsEnded() { return absl::UnavailableError("The process has ended"); }
@@ -324,4 +324,4 @@ void ProcessStreams::Close() {
   }
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -6,17 +6,18 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_PROCESS_STREAMS_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_PROCESS_STREAMS_H_
 
+#include <paxsim/decisions.h>
+#include <paxsim/runtime/executor.h>
+#include <paxsim/runtime/stream.h>
+#include <paxsim/simulation.h>
+
 #include <cstdint>
 #include <memory>
 #include <string>
 
-#include "core/runtime/executor.h"
-#include "core/runtime/stream.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/machines/simulation.h"
 #include "sim/lib/streams/socket_table.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // In these choices, Occasion::stream is the actor id of the process.
 namespace purposes {
@@ -60,6 +61,6 @@ class ProcessStreams : public Streams {
   const std::shared_ptr<Loop> loop_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_PROCESS_STREAMS_H_

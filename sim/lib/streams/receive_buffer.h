@@ -9,7 +9,7 @@
 
 #include "sim/lib/streams/segment.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 class ReceiveBuffer {
  public:
@@ -51,6 +51,6 @@ class ReceiveBuffer {
   bool complete_ = false;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_RECEIVE_BUFFER_H_

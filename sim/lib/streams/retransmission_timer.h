@@ -2,13 +2,13 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_RETRANSMISSION_TIMER_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_RETRANSMISSION_TIMER_H_
 
+#include <paxsim/event_queue.h>
+#include <paxsim/runtime/time.h>
+
 #include <optional>
 #include <utility>
 
-#include "core/runtime/backoff.h"
-#include "sim/lib/kernel/event_queue.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 class RetransmissionTimer {
  public:
@@ -47,6 +47,6 @@ class RetransmissionTimer {
   std::optional<Instant> unanswered_since_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_RETRANSMISSION_TIMER_H_

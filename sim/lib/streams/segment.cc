@@ -3,7 +3,7 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 std::string Segment::text() const {
   static constexpr const char* kNames[] = {"SYN", "SYN-ACK", "ACK", "PROBE", "DATA", "FIN", "RST"};
@@ -25,4 +25,4 @@ uint64_t Segment::bytes() const {
   return kTcpAndIpHeaderBytes + data.size();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,19 +2,19 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_SEGMENT_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_SEGMENT_H_
 
+#include <paxsim/runtime/ids.h>
+#include <paxsim/runtime/stream.h>
+#include <paxsim/sim_network.h>
+
 #include <cstdint>
 #include <memory>
 #include <string>
 
-#include "core/base/ids.h"
-#include "core/runtime/stream.h"
-#include "sim/lib/network/described_payload.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Identifies a socket of a machine; 0 means none. A machine never uses an id again, even after a
 // power cut, so a late segment cannot be mistaken for one of a newer connection.
-using SocketId = Id<struct SocketTag, uint64_t>;
+using SocketId = TypedId<struct SocketTag, uint64_t>;
 
 // Sequence numbers count the bytes of one direction from 0. FIN takes one number, as in TCP.
 struct Segment : DescribedPayload {
@@ -50,6 +50,6 @@ struct Segment : DescribedPayload {
   std::string data;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_SEGMENT_H_

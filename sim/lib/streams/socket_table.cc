@@ -7,7 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "core/base/check.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 bool IsWildcard(const std::string& address) { return address == "0.0.0.0" || address == "::"; }
@@ -221,4 +221,4 @@ void SocketTable::Settle(SocketId id) {
   if (connection.finished()) connections_.erase(id);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_SOCKET_TABLE_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_SOCKET_TABLE_H_
 
+#include <paxsim/simulation.h>
+
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -12,10 +14,9 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/statusor.h"
-#include "sim/lib/machines/simulation.h"
 #include "sim/lib/streams/connection.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 class SocketTable {
  public:
@@ -84,6 +85,6 @@ class SocketTable {
   std::map<SocketId, Connection> connections_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_SOCKET_TABLE_H_

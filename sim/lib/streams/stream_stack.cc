@@ -2,7 +2,7 @@
 
 #include "core/base/check.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 StreamStack::StreamStack(Simulation* simulation, NodeId node, StreamOptions options)
     : simulation_(simulation), sockets_(simulation, node, options) {}
@@ -34,4 +34,4 @@ void StreamStack::EndProcess() {
   if (process_ != nullptr) process_->sockets = nullptr;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

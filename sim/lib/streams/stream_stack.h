@@ -6,16 +6,17 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_STREAM_STACK_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_STREAM_STACK_H_
 
+#include <paxsim/runtime/stream.h>
+#include <paxsim/simulation.h>
+#include <paxsim/stream_options.h>
+
 #include <cstddef>
 #include <memory>
 
-#include "core/runtime/stream.h"
-#include "sim/lib/machines/simulation.h"
 #include "sim/lib/streams/process_streams.h"
 #include "sim/lib/streams/socket_table.h"
-#include "sim/lib/streams/stream_options.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 class StreamStack {
  public:
@@ -49,6 +50,6 @@ class StreamStack {
   std::shared_ptr<StreamProcess> process_;  // the latest process
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_STREAM_STACK_H_

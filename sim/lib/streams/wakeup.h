@@ -2,13 +2,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_STREAMS_WAKEUP_H_
 #define PAXOSSTORE_SIM_LIB_STREAMS_WAKEUP_H_
 
+#include <paxsim/runtime/executor.h>
+
 #include <memory>
 #include <utility>
 
 #include "absl/functional/any_invocable.h"
-#include "core/runtime/executor.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 class Wakeup {
  public:
@@ -40,6 +41,6 @@ class Wakeup {
   const std::shared_ptr<State> state_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_STREAMS_WAKEUP_H_

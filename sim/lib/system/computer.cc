@@ -1,4 +1,4 @@
-#include "sim/lib/system/computer.h"
+#include <paxsim/computer.h>
 
 #include <utility>
 
@@ -7,7 +7,7 @@
 #include "core/base/check.h"
 #include "sim/lib/system/sim_system.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 Computer::Computer(Simulation* simulation, NodeId id, std::string name, uint32_t processors,
                    const StreamOptions& streams)
@@ -130,4 +130,4 @@ void Computer::RemoveTree(const std::string& directory) {
   for (auto path = paths.rbegin(); path != paths.rend(); ++path) disk_.Uninstall(*path);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,12 +1,13 @@
 #include "sim/lib/system/folder_disk.h"
 
+#include <paxsim/runtime/file_system.h>
+
 #include <utility>
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "core/runtime/file_system.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 absl::Status RefusedAsReadOnly() { return absl::FailedPreconditionError("the disk is read-only"); }
@@ -123,4 +124,4 @@ void FolderDisk::SyncDirectory(Done done) {
   disk_->SyncFolder(folder_, CompleteOn(executor_, std::move(done)));
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,16 +2,16 @@
 #ifndef PAXOSSTORE_SIM_LIB_SYSTEM_FOLDER_DISK_H_
 #define PAXOSSTORE_SIM_LIB_SYSTEM_FOLDER_DISK_H_
 
+#include <paxsim/runtime/disk.h>
+#include <paxsim/runtime/executor.h>
+#include <paxsim/sim_disk.h>
+
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
-#include "sim/lib/disk/sim_disk.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns the names of the files and folders directly in `folder`, as the page cache shows them.
 // `folder` is "a/b/", or "" for the top. The name of a folder ends with a slash.
@@ -44,6 +44,6 @@ class FolderDisk : public Disk {
   const std::shared_ptr<const void> lock_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SYSTEM_FOLDER_DISK_H_

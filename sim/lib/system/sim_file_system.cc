@@ -8,7 +8,7 @@
 #include "core/base/status_macros.h"
 #include "sim/lib/system/folder_disk.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // An error of the operating system, with the code and the words that Linux leads to.
@@ -210,4 +210,4 @@ std::optional<int> SimFileSystem::LockHolder(const std::string& folder) {
   return process_id_;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -6,6 +6,9 @@
 #ifndef PAXOSSTORE_SIM_LIB_SYSTEM_SIM_FILE_SYSTEM_H_
 #define PAXOSSTORE_SIM_LIB_SYSTEM_SIM_FILE_SYSTEM_H_
 
+#include <paxsim/process.h>
+#include <paxsim/runtime/file_system.h>
+
 #include <map>
 #include <memory>
 #include <optional>
@@ -13,10 +16,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/file_system.h"
-#include "sim/lib/process/process.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns the name that the directory `path` has on a disk with folders: "a/b/" for "/a/./b", and
 // "" for "/".
@@ -63,6 +63,6 @@ class SimFileSystem : public FileSystem {
   std::map<std::string, std::weak_ptr<const void>> locks_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SYSTEM_SIM_FILE_SYSTEM_H_

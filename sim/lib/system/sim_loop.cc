@@ -6,7 +6,7 @@
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 SimLoop::SimLoop(std::shared_ptr<Scheduler> scheduler, StreamStack* stack)
     : scheduler_(std::move(scheduler)), streams_(stack->NewStreams(this)) {
@@ -128,4 +128,4 @@ void SimLoop::Execute(uint64_t id) {
   Release (*slot)();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -6,16 +6,17 @@
 #ifndef PAXOSSTORE_SIM_LIB_SYSTEM_SIM_LOOP_H_
 #define PAXOSSTORE_SIM_LIB_SYSTEM_SIM_LOOP_H_
 
+#include <paxsim/computer.h>
+#include <paxsim/runtime/system.h>
+
 #include <cstdint>
 #include <deque>
 #include <memory>
 #include <vector>
 
-#include "core/runtime/event_loop.h"
 #include "sim/lib/streams/stream_stack.h"
-#include "sim/lib/system/threads.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 class SimLoop : public EventLoop {
  public:
@@ -73,6 +74,6 @@ class SimLoop : public EventLoop {
   bool closed_ = false;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SYSTEM_SIM_LOOP_H_

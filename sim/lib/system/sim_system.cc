@@ -4,7 +4,7 @@
 
 #include "sim/lib/system/sim_loop.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 class SeededRandom : public Random {
@@ -123,4 +123,4 @@ ProcessUsage SimSystem::usage() const {
   return {kResidentBytes, kResidentBytes, {}, {}};
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,6 +2,9 @@
 #ifndef PAXOSSTORE_SIM_LIB_SYSTEM_SIM_SYSTEM_H_
 #define PAXOSSTORE_SIM_LIB_SYSTEM_SIM_SYSTEM_H_
 
+#include <paxsim/computer.h>
+#include <paxsim/runtime/system.h>
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -12,13 +15,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/runtime/system.h"
 #include "sim/lib/streams/stream_stack.h"
 #include "sim/lib/system/sim_file_system.h"
-#include "sim/lib/system/sim_tls.h"
-#include "sim/lib/system/threads.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Collects the output of a process until the process ends. The standard input is empty.
 class SimConsole : public Console {
@@ -93,6 +93,6 @@ class SimSystem : public System {
   std::vector<std::weak_ptr<SignalHandler>> handlers_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_SYSTEM_SIM_SYSTEM_H_

@@ -1,4 +1,4 @@
-#include "sim/lib/system/sim_tls.h"
+#include <paxsim/computer.h>
 
 #include <algorithm>
 #include <optional>
@@ -9,7 +9,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // A record is its type, its length in two bytes, and its body. An empty alert ends the data.
@@ -177,4 +177,4 @@ absl::StatusOr<std::unique_ptr<TlsContext>> NewSimTlsContext(const TlsFiles& fil
   return context;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,8 +1,8 @@
-#include "sim/lib/system/threads.h"
+#include <paxsim/computer.h>
 
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 class SimThread : public Thread {
@@ -54,4 +54,4 @@ std::unique_ptr<Thread> StartSimThread(std::shared_ptr<Scheduler> scheduler, Wor
   return std::make_unique<SimThread>(std::move(scheduler), std::move(work));
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

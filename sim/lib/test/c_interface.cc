@@ -1,11 +1,10 @@
 // The functions behind the macros of paxsim/check.h.
 #include <paxsim/check.h>
+#include <paxsim/sim.h>
 
 #include <cassert>
 #include <cstdarg>
 #include <cstdio>
-
-#include "sim/lib/test/sim.h"
 
 extern "C" {
 
@@ -18,11 +17,11 @@ void paxsim_assertion_failed(const char* condition, const char* file, unsigned l
 }
 
 void paxsim_sometimes(const char* name) {
-  paxosstore::internal_sometimes::Reach(paxosstore::RareBranch(name));
+  paxsim::internal_sometimes::Reach(paxsim::RareBranch(name));
 }
 
 int paxsim_buggify(const char* name) {
-  return paxosstore::internal_buggify::Fires(paxosstore::BuggifyPoint(name));
+  return paxsim::internal_buggify::Fires(paxsim::BuggifyPoint(name));
 }
 
 void paxsim_log(const char* file, int line, const char* format, ...) {

@@ -1,8 +1,7 @@
-#include "sim/lib/test/client.h"
+#include <paxsim/client.h>
+#include <paxsim/runtime/hash.h>
 
 #include <utility>
-
-#include "core/base/name_hash.h"
 
 namespace paxsim {
 namespace {
@@ -79,7 +78,7 @@ void Client::EndRequest(std::optional<std::string> reply) {
     ++totals_->answered;
     totals_->newest_answered = std::max(totals_->newest_answered, std::optional(time.began));
     // Code that is not deterministic may differ only in its answers.
-    simulation_->hash().MixNote(actor_, paxosstore::HashOfName(*reply));
+    simulation_->hash().MixNote(actor_, HashOfName(*reply));
   }
   if (simulation_->tracing())
     simulation_->Trace(name() + (reply      ? " gets " + *reply

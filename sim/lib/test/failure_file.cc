@@ -1,11 +1,12 @@
 // Reads and writes the stored failures of simulated tests, as JSON.
+#include <paxsim/detail/registry.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <stdexcept>
 
 #include "absl/strings/str_format.h"
-#include "sim/lib/test/registry.h"
 
 namespace paxsim {
 namespace {
@@ -61,10 +62,10 @@ struct Binder {
     value = json->get<T>();
   }
   template <typename Tag, typename Rep>
-  void Bind(paxosstore::Id<Tag, Rep>& id) {
+  void Bind(TypedId<Tag, Rep>& id) {
     Rep value = id.value();
     Bind(value);
-    id = paxosstore::Id<Tag, Rep>(value);
+    id = TypedId<Tag, Rep>(value);
   }
   template <typename T>
   void Bind(std::optional<T>& value) {

@@ -3,8 +3,9 @@
 #ifndef PAXOSSTORE_SIM_LIB_TEST_FORKED_RUN_H_
 #define PAXOSSTORE_SIM_LIB_TEST_FORKED_RUN_H_
 
+#include <paxsim/test_case.h>
+
 #include "absl/functional/function_ref.h"
-#include "sim/lib/test/test_case.h"
 
 namespace paxsim {
 

@@ -1,8 +1,8 @@
-#include "sim/lib/test/history.h"
+#include <paxsim/evidence.h>
+#include <paxsim/history.h>
+#include <paxsim/search.h>
 
 #include "sim/lib/check/drawing.h"
-#include "sim/lib/check/search.h"
-#include "sim/lib/check/wrong_part.h"
 
 namespace paxsim {
 namespace {

@@ -1,4 +1,8 @@
-#include "sim/lib/test/sim.h"
+#include <paxsim/check_guard.h>
+#include <paxsim/detail/guard.h>
+#include <paxsim/judge.h>
+#include <paxsim/planner.h>
+#include <paxsim/sim.h>
 
 #include <algorithm>
 #include <cstdio>
@@ -6,10 +10,6 @@
 #include <set>
 #include <utility>
 
-#include "sim/lib/faults/planner.h"
-#include "sim/lib/kernel/check_guard.h"
-#include "sim/lib/process/guard.h"
-#include "sim/lib/run/stated_oracles.h"
 #include "sim/lib/streams/segment.h"
 
 namespace paxsim {
@@ -76,9 +76,8 @@ class PayloadRecorder final : public Recorder {
     const auto* const described = dynamic_cast<const DescribedPayload*>(frame.get());
     message->text = TextOf(*frame);
     message->family = described == nullptr ? message->text : described->family();
-    const auto* const segment = dynamic_cast<const paxosstore::sim::Segment*>(described);
-    message->background =
-        segment != nullptr && segment->kind == paxosstore::sim::Segment::Kind::kAck;
+    const auto* const segment = dynamic_cast<const Segment*>(described);
+    message->background = segment != nullptr && segment->kind == Segment::Kind::kAck;
   }
 };
 
@@ -432,7 +431,7 @@ void Sim::Begin() {
   described.workload->Start();
 }
 
-void Sim::OnSend(NodeId from, paxosstore::ShardId shard, NodeId to, const Frame& frame) {
+void Sim::OnSend(NodeId from, ShardNumber shard, NodeId to, const Frame& frame) {
   if (FindNode(from) != nullptr) {
     if (to == NodeId() || std::ranges::count(actor_machines(), to) == 0)
       node(to);  // This reports the wrong id.
@@ -731,7 +730,7 @@ RunResult Sim::Result() {
   result.counters = counters_;
   if (settings_.choices) result.choices = decisions_.made();
   result.trace_log = hash_.log();
-  if (paxosstore::sim::Trace* const trace = settings_.recording) {
+  if (paxsim::Trace* const trace = settings_.recording) {
     trace->seed = seed_;
     trace->clients = static_cast<uint32_t>(clients_.size());
     if (running_ != nullptr) description_->recorder->RecordEnd();

@@ -1,11 +1,11 @@
-#include "sim/lib/test/test_case.h"
+#include <paxsim/minimise.h>
+#include <paxsim/story_text.h>
+#include <paxsim/test_case.h>
 
 #include <algorithm>
 #include <cstdlib>
 
-#include "sim/lib/shrink/minimise.h"
 #include "sim/lib/test/forked_run.h"
-#include "sim/lib/trace/story_text.h"
 
 namespace paxsim {
 namespace {
@@ -109,7 +109,7 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
   RunSettings recorded = settings;
   recorded.recording = &trace;
   const TestOutcome outcome = Execute(seed, recorded);
-  std::vector<std::string> story = paxosstore::sim::StoryText(trace, lines_max);
+  std::vector<std::string> story = StoryText(trace, lines_max);
   if (!outcome.result.failure.has_value()) return story;
   if (outcome.result.failure->oracle == kProcessDied)
     story.push_back("There is no story, because " + outcome.result.failure->what + ".");
@@ -118,8 +118,7 @@ std::vector<std::string> TestCase::TellStory(uint64_t seed, const RunSettings& s
         "The operations of the clients are not listed or shrunk, because progress needs them.");
   if (outcome.depends_on_disk)
     story.push_back(NameDiskProfile(seed, settings, *outcome.result.failure));
-  if (std::ranges::count(trace.events, paxosstore::sim::EventKind::kFrame,
-                         &paxosstore::sim::EventRecord::kind) > 0) {
+  if (std::ranges::count(trace.events, EventKind::kFrame, &EventRecord::kind) > 0) {
     story.push_back(options.ordered_links
                         ? "Links: ordered. The failure needs no duplicated or reordered message."
                         : "Links: datagrams, which may be duplicated and reordered.");

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 NodeId MachineOfEvent(const Trace& trace, const EventRecord& event) {
   const size_t actor = event.actor.value();
@@ -58,4 +58,4 @@ std::optional<Moment> TimerSetAt(const Trace& trace, uint64_t event) {
   return set;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -3,14 +3,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_TRACE_CAUSES_H_
 #define PAXOSSTORE_SIM_LIB_TRACE_CAUSES_H_
 
+#include <paxsim/trace.h>
+
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <vector>
 
-#include "sim/lib/trace/trace.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns the machine to which `event` belongs, or 0.
 NodeId MachineOfEvent(const Trace& trace, const EventRecord& event);
@@ -26,6 +26,6 @@ std::vector<uint64_t> CauseChain(const Trace& trace, uint64_t event, size_t leng
 // If `event` is a timer of a machine that ran for at least 1 ms, returns when it was set.
 std::optional<Moment> TimerSetAt(const Trace& trace, uint64_t event);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_TRACE_CAUSES_H_

@@ -1,6 +1,6 @@
-#include "sim/lib/trace/recorder.h"
+#include <paxsim/recorder.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 using State = TracedNode::State;
 
@@ -126,11 +126,11 @@ void Recorder::OnFault(const Fault& fault) {
   uint32_t nodes = fault.nodes;
   if (fault.node != NodeId()) nodes |= 1u << (fault.node.value() - 1);
   trace_->faults.push_back(
-      {simulation_->moment(), Injects(fault.kind), nodes, sim::Describe(fault)});
+      {simulation_->moment(), Injects(fault.kind), nodes, paxsim::Describe(fault)});
 }
 
 void Recorder::OnHeal() {
   trace_->faults.push_back({simulation_->moment(), false, 0, "all faults end"});
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using StoryList = TraceLine::List;
@@ -45,7 +45,7 @@ std::vector<StoryCandidate> CandidatesOf(const Trace& trace, const StoryFocus& f
     if (focus.objects.contains(line.object)) return true;
     return focus.past.contains(line.node) && line.at.event <= focus.past.at(line.node);
   };
-  const bool concerns_votes = trace.failure.has_value() && trace.failure->entry != EntryId();
+  const bool concerns_votes = trace.failure.has_value() && trace.failure->entry != EntryNumber();
   std::vector<StoryCandidate> candidates;
   for (TraceLine& line : lines) {
     if (line.list == StoryList::kFaults && line.row == 0 && trace.faults.size() == 1 &&
@@ -156,7 +156,7 @@ void ScoreSubjects(const Trace& trace, const StoryFocus& focus, size_t lines_max
   std::map<std::string_view, size_t> uses;
   for (const StoryCandidate& one : candidates) ++occurrences[one.pattern];
   for (const TracedDecision& decision : trace.decisions) ++uses[decision.source];
-  const EntryId entry = trace.failure.has_value() ? trace.failure->entry : EntryId();
+  const EntryNumber entry = trace.failure.has_value() ? trace.failure->entry : EntryNumber();
   // A decision without an object probably concerns the object that the rest of its event does.
   std::set<uint64_t> events_of_objects;
   for (const StoryCandidate& one : candidates) {
@@ -180,7 +180,7 @@ void ScoreSubjects(const Trace& trace, const StoryFocus& focus, size_t lines_max
     if (focus.chain.contains(line.at.event)) score += 15;
     if (focus.nodes.contains(line.node)) score += 12;
     if (focus.objects.contains(line.object))
-      score += entry != EntryId() && line.entry == entry ? 35 : 20;
+      score += entry != EntryNumber() && line.entry == entry ? 35 : 20;
     if (line.list == StoryList::kFaults && trace.faults.size() <= lines_max / 3)
       score += kEssential;
     if (line.list == StoryList::kOperations && focus.operations.contains(line.row))
@@ -259,4 +259,4 @@ Story SelectStory(const Trace& trace, size_t lines_max) {
   return story;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

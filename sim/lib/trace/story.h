@@ -13,7 +13,7 @@
 
 #include "sim/lib/trace/story_focus.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct StoryLine : TraceLine {
   // How many candidates with the same machine and pattern are left out in favour of this line.
@@ -29,6 +29,6 @@ struct Story {
 // Returns at most `lines_max` lines. For a run without a failure, they explain its end.
 Story SelectStory(const Trace& trace, size_t lines_max);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_TRACE_STORY_H_

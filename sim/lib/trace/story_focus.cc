@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr size_t kChainLengthMax = 40;
@@ -89,7 +89,7 @@ void AddAnchors(const Trace& trace, StoryFocus* focus) {
     if (answered && at.event >= last_answer.value_or(at).event) last_answer = at;
   }
   // A history is checked at the end of the run, long after it went wrong.
-  if (last_answer.has_value() && failure.node == NodeId() && failure.entry == EntryId()) {
+  if (last_answer.has_value() && failure.node == NodeId() && failure.entry == EntryNumber()) {
     focus->end = *last_answer;
     return;
   }
@@ -146,4 +146,4 @@ StoryFocus FocusOf(const Trace& trace, const std::vector<TraceLine>& lines) {
   return focus;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -11,7 +11,7 @@
 #include "sim/lib/trace/causes.h"
 #include "sim/lib/trace/trace_lines.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // A request that hangs.
 struct Stall {
@@ -41,6 +41,6 @@ StoryFocus FocusOf(const Trace& trace, const std::vector<TraceLine>& lines);
 // Splits `text` into words. Names such as "c1#7", "2.1" and "log-000001" stay whole.
 std::vector<std::string_view> SplitIntoWords(std::string_view text);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_TRACE_STORY_FOCUS_H_

@@ -1,4 +1,6 @@
-#include "sim/lib/trace/story_text.h"
+#include "sim/lib/trace/story.h"
+
+#include <paxsim/story_text.h>
 
 #include <algorithm>
 #include <array>
@@ -6,9 +8,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
-#include "sim/lib/trace/story.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // The lists after a story and those about a node have at most this many lines each.
@@ -57,7 +58,7 @@ std::vector<std::string> VolatileVotes(const Trace& trace, const StoryFocus& foc
       replicas[{state.object, state.node}][static_cast<size_t>(state.where)] = state;
   }
   const auto votes = [](const TracedState& state) {
-    if (state.entry == EntryId()) return std::string("no vote");
+    if (state.entry == EntryNumber()) return std::string("no vote");
     return absl::StrCat("entry ", state.entry.value(), ", promised ", state.promised,
                         state.accepted.empty() ? "" : ", accepted ", state.accepted);
   };
@@ -159,4 +160,4 @@ std::string NodeActivityText(const Trace& trace, NodeId node) {
   return text;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -6,7 +6,7 @@
 #include "absl/strings/ascii.h"
 #include "sim/lib/trace/causes.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Returns the beginning of a line, such as "n2 [k0] ".
@@ -27,7 +27,7 @@ void AddOperationLines(const Trace& trace, size_t row, std::vector<TraceLine>* l
     first = " at " + MachineName(trace, one.attempts.front().node);
     last = " from " + MachineName(trace, one.attempts.back().node);
   }
-  if (one.version != EntryId()) last += ", version " + ToString(one.version);
+  if (one.version != EntryNumber()) last += ", version " + ToString(one.version);
   if (one.attempts.size() > 1)
     last += ", after " + std::to_string(one.attempts.size()) + " attempts";
   add(one.started, " begins " + one.command + first);
@@ -45,9 +45,9 @@ void AddReplicaLines(const Trace& trace, std::vector<TraceLine>* lines) {
     lines->push_back({TraceLine::List::kStates, row++, state.at, state.node,
                       SubjectText(trace, state.node, state.object) +
                           (durable ? "on disk" : "in memory") +
-                          (state.entry == EntryId() ? "" : ", entry " + ToString(state.entry)) +
+                          (state.entry == EntryNumber() ? "" : ", entry " + ToString(state.entry)) +
                           ": " + state.what,
-                      state.object, state.entry == EntryId() ? state.chosen : state.entry});
+                      state.object, state.entry == EntryNumber() ? state.chosen : state.entry});
   }
   for (size_t row = 0; const TracedChosen& chosen : trace.chosen) {
     lines->push_back({TraceLine::List::kChosen,
@@ -168,4 +168,4 @@ NodeId WaitsAt(const Trace& trace, const TracedOperation& operation) {
                                                                    : operation.attempts.back().node;
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,14 +2,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_TRACE_TRACE_LINES_H_
 #define PAXOSSTORE_SIM_LIB_TRACE_TRACE_LINES_H_
 
+#include <paxsim/trace.h>
+
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/trace/trace.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 // One element of a Trace in words. An operation has one line for its start and one for its end.
 struct TraceLine {
@@ -30,7 +30,7 @@ struct TraceLine {
   NodeId node;       // the machine that acts, or 0
   std::string text;  // begins with the name of whoever acts
   ObjectIndex object = kNoObject;
-  EntryId entry = {};
+  EntryNumber entry = {};
 };
 
 // Returns the notes and the decisions of `trace` in the order in which they were recorded.
@@ -48,6 +48,6 @@ std::string PatternOf(std::string_view text);
 // may have given up.
 NodeId WaitsAt(const Trace& trace, const TracedOperation& operation);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_TRACE_TRACE_LINES_H_

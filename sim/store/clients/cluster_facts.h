@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "core/runtime/stream.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
+#include "core/runtime/system.h"
 
 namespace paxosstore::sim {
 

@@ -4,18 +4,19 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_RESP_CLIENTS_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_RESP_CLIENTS_H_
 
+#include <paxsim/decisions.h>
+#include <paxsim/judge.h>
+
 #include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "core/runtime/event_loop.h"
-#include "core/runtime/tls.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/kernel/judge.h"
+#include "core/runtime/system.h"
 #include "sim/store/clients/cluster_facts.h"
 #include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {

@@ -1,13 +1,15 @@
 #include "sim/store/clients/store_client.h"
 
+#include <paxsim/runtime/fiber.h>
+
 #include <algorithm>
 #include <set>
 
 #include "core/base/check.h"
-#include "core/base/fiber.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "sim/store/clients/workload/lua_clients.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/expected_answer.h"
 #include "sim/store/oracles/transactions.h"
 

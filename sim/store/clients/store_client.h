@@ -8,6 +8,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_STORE_CLIENT_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_STORE_CLIENT_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <deque>
 #include <limits>
@@ -18,16 +20,16 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
-#include "core/runtime/executor.h"
-#include "sim/lib/kernel/judge.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/clients/workload/client_draws.h"
 #include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/complete_listing.h"
 
-namespace paxosstore {
+namespace paxsim {
 class Fiber;
-}  // namespace paxosstore
+}  // namespace paxsim
 
 namespace paxosstore::sim {
 

@@ -3,14 +3,16 @@
 #ifndef PAXOSSTORE_SIM_STORE_EXPLORE_EXPLORER_H_
 #define PAXOSSTORE_SIM_STORE_EXPLORE_EXPLORER_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/functional/function_ref.h"
-#include "sim/lib/kernel/judge.h"
 #include "sim/store/explore/small_replica.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

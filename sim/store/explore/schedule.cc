@@ -1,5 +1,7 @@
 #include "sim/store/explore/schedule.h"
 
+#include <paxsim/trace.h>
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -11,7 +13,6 @@
 #include <variant>
 
 #include "core/base/check.h"
-#include "sim/lib/trace/trace.h"
 #include "sim/store/explore/state_space.h"
 
 namespace paxosstore::sim {

@@ -3,13 +3,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_H_
 #define PAXOSSTORE_SIM_STORE_EXPLORE_SCHEDULE_H_
 
+#include <paxsim/judge.h>
+#include <paxsim/trace.h>
+
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/lib/kernel/judge.h"
-#include "sim/lib/trace/trace.h"
 #include "sim/store/explore/small_replica.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

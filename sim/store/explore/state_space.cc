@@ -1,5 +1,7 @@
 #include "sim/store/explore/state_space.h"
 
+#include <paxsim/check_guard.h>
+
 #include <algorithm>
 #include <bit>
 #include <cstddef>
@@ -10,7 +12,6 @@
 
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
-#include "sim/lib/kernel/check_guard.h"
 #include "sim/store/explore/small_collector.h"
 
 namespace paxosstore::sim {

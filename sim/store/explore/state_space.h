@@ -9,6 +9,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_EXPLORE_STATE_SPACE_H_
 #define PAXOSSTORE_SIM_STORE_EXPLORE_STATE_SPACE_H_
 
+#include <paxsim/judge.h>
+
 #include <array>
 #include <cstdint>
 #include <deque>
@@ -20,8 +22,8 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/functional/function_ref.h"
-#include "sim/lib/kernel/judge.h"
 #include "sim/store/explore/small_replica.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/watch.h"
 
 namespace paxosstore::sim {

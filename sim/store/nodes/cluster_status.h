@@ -3,13 +3,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_CLUSTER_STATUS_H_
 #define PAXOSSTORE_SIM_STORE_NODES_CLUSTER_STATUS_H_
 
+#include <paxsim/counts.h>
+#include <paxsim/simulation.h>
+
 #include <set>
 #include <string>
 #include <vector>
 
-#include "sim/lib/kernel/counts.h"
-#include "sim/lib/machines/simulation.h"
 #include "sim/store/clients/cluster_facts.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

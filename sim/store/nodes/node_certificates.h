@@ -1,13 +1,14 @@
-// The certificates of simulated nodes (sim/lib/system/sim_tls.h), and the line of their
+// The certificates of simulated nodes (paxsim/computer.h), and the line of their
 // configuration files that names them.
 #ifndef PAXOSSTORE_SIM_STORE_NODES_NODE_CERTIFICATES_H_
 #define PAXOSSTORE_SIM_STORE_NODES_NODE_CERTIFICATES_H_
 
+#include <paxsim/computer.h>
+
 #include <memory>
 #include <string>
 
-#include "sim/lib/system/computer.h"
-#include "sim/lib/system/sim_tls.h"
+#include "sim/store/library.h"
 #include "sim/store/nodes/node_options.h"
 
 namespace paxosstore::sim {

@@ -39,7 +39,7 @@ bool HasAcknowledged(const History& history) {
 }  // namespace
 
 NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
-                         NodePrograms programs, ::paxsim::SimSetup setup)
+                         NodePrograms programs, paxsim::SimSetup setup)
     : Sim(seed, world.link, world.disk, std::move(setup)),
       world_(std::move(world)),
       options_(std::move(options)),

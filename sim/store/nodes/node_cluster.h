@@ -7,6 +7,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_NODE_CLUSTER_H_
 #define PAXOSSTORE_SIM_STORE_NODES_NODE_CLUSTER_H_
 
+#include <paxsim/computer.h>
+#include <paxsim/sim.h>
+
 #include <deque>
 #include <functional>
 #include <memory>
@@ -15,8 +18,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/system/computer.h"
-#include "sim/lib/test/sim.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/nodes/cluster_status.h"
 #include "sim/store/nodes/node_certificates.h"
@@ -27,12 +29,12 @@
 
 namespace paxosstore::sim {
 
-class NodeCluster final : public ::paxsim::Sim {
+class NodeCluster final : public paxsim::Sim {
  public:
   // Creates the machines, and writes the configuration file and the secret of each initial member.
   // The other nodes have neither, and no command, until an operator sets them up.
   NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options, NodePrograms programs,
-              ::paxsim::SimSetup setup = {});
+              paxsim::SimSetup setup = {});
   ~NodeCluster() override;
 
   const WorldOptions& world() const { return world_; }

@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_NODE_DAMAGE_H_
 #define PAXOSSTORE_SIM_STORE_NODES_NODE_DAMAGE_H_
 
+#include <paxsim/fault.h>
+#include <paxsim/observers.h>
+
 #include <set>
 #include <string>
 #include <vector>
 
-#include "sim/lib/faults/fault.h"
-#include "sim/lib/machines/node_observer.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

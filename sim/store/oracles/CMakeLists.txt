@@ -5,7 +5,7 @@ paxosstore_library(sim_oracles
     claim_book.cc claims.cc complete_repair.cc legal_ballots.cc read_quorum.cc safe_changes.cc votes_remembered.cc
     backlog_limit.cc idle.cc traffic.cc gap_bounds.cc waits.cc
     request_log.cc seen_bundles.cc size_limit.cc store_time.cc
-  LINK sim_base sim_history core_paxoslog core_replica absl::flat_hash_map absl::any_invocable Boost::headers paxosstore::isal)
+  LINK paxsim_base sim_history core_paxoslog core_replica absl::flat_hash_map absl::any_invocable Boost::headers paxosstore::isal)
 paxosstore_library(sim_monitors
   SOURCES fencing.cc forwarding.cc large_values.cc monitors.cc prompt_answers.cc rebuildable_elements.cc
     repair_pace.cc storage_use.cc turns.cc

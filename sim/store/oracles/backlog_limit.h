@@ -8,6 +8,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_BACKLOG_LIMIT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_BACKLOG_LIMIT_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -19,7 +21,7 @@
 #include "core/messages/request.h"
 #include "core/paxos/acceptor_state.h"
 #include "core/replica/shard.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/oracles/ledger.h"
 #include "sim/store/oracles/promise.h"
 

@@ -9,11 +9,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_AGREEMENT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_AGREEMENT_H_
 
+#include <paxsim/judge.h>
+
 #include <string_view>
 #include <utility>
 
 #include "absl/functional/any_invocable.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

@@ -12,8 +12,10 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_KEPT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_CHOSEN_KEPT_H_
 
+#include <paxsim/judge.h>
+
 #include "core/paxoslog/entry_store.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

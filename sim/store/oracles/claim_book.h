@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_CLAIM_BOOK_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_CLAIM_BOOK_H_
 
+#include <paxsim/judge.h>
+
 #include <bitset>
 #include <cstdint>
 #include <deque>
@@ -18,7 +20,7 @@
 #include "core/cluster/placement.h"
 #include "core/messages/message.h"
 #include "core/paxoslog/generations.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

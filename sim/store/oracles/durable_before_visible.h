@@ -6,10 +6,12 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_DURABLE_BEFORE_VISIBLE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_DURABLE_BEFORE_VISIBLE_H_
 
+#include <paxsim/judge.h>
+
 #include <string>
 
 #include "core/paxos/paxos_message.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

@@ -3,8 +3,10 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_EXACTLY_ONCE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_EXACTLY_ONCE_H_
 
+#include <paxsim/judge.h>
+
 #include "core/paxos/value.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {

@@ -2,13 +2,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_EXPECTED_ANSWER_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_EXPECTED_ANSWER_H_
 
+#include <paxsim/judge.h>
+
 #include <algorithm>
 #include <string>
 #include <vector>
 
 #include "absl/strings/str_join.h"
-#include "sim/lib/kernel/judge.h"
-#include "sim/lib/run/stated_oracles.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {

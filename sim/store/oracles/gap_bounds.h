@@ -7,7 +7,7 @@
 
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore::sim {
 

@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_LAYOUT_RULES_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_LAYOUT_RULES_H_
 
+#include <paxsim/judge.h>
+
 #include <map>
 #include <set>
 #include <string>
@@ -10,7 +12,7 @@
 #include <vector>
 
 #include "core/paxoslog/configuration.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {

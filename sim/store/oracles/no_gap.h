@@ -15,6 +15,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_NO_GAP_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_NO_GAP_H_
 
+#include <paxsim/judge.h>
+
 #include <array>
 #include <bitset>
 #include <cstdint>
@@ -29,8 +31,8 @@
 #include "core/cluster/placement.h"
 #include "core/messages/message.h"
 #include "core/messages/request.h"
-#include "core/runtime/time.h"
-#include "sim/lib/kernel/judge.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/gap_bounds.h"
 #include "sim/store/oracles/health.h"
 

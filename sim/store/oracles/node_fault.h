@@ -2,12 +2,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_NODE_FAULT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_NODE_FAULT_H_
 
+#include <paxsim/performance.h>
+
 #include <array>
 #include <cstdint>
 #include <string_view>
 
-#include "core/runtime/time.h"
-#include "sim/lib/run/latencies.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -3,7 +3,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_ONE_VALUE_PER_BALLOT_H_
 
-#include "sim/lib/kernel/judge.h"
+#include <paxsim/judge.h>
+
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

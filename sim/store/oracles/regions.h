@@ -9,6 +9,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REGIONS_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_REGIONS_H_
 
+#include <paxsim/judge.h>
+
 #include <functional>
 #include <map>
 #include <set>
@@ -17,7 +19,7 @@
 
 #include "core/base/ids.h"
 #include "core/messages/message.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

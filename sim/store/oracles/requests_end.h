@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REQUESTS_END_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_REQUESTS_END_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <deque>
 #include <set>
@@ -10,8 +12,8 @@
 
 #include "core/base/ids.h"
 #include "core/messages/message.h"
-#include "core/runtime/time.h"
-#include "sim/lib/kernel/judge.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -7,13 +7,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_SEEN_BUNDLES_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_SEEN_BUNDLES_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <tuple>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
 #include "core/messages/message.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/traffic.h"
 

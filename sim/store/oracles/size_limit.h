@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_SIZE_LIMIT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_SIZE_LIMIT_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <map>
 #include <string>
@@ -11,7 +13,7 @@
 
 #include "core/messages/request.h"
 #include "core/paxos/value.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -7,7 +7,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_SKIPS_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_SKIPS_H_
 
-#include "sim/lib/kernel/judge.h"
+#include <paxsim/judge.h>
+
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

@@ -9,6 +9,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_STORE_TIME_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_STORE_TIME_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -17,8 +19,8 @@
 
 #include "core/base/ids.h"
 #include "core/model/object_state.h"
-#include "core/runtime/time.h"
-#include "sim/lib/kernel/judge.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -12,6 +12,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_TRAFFIC_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_TRAFFIC_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -20,7 +22,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "core/messages/message.h"
 #include "core/replica/shard.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -9,11 +9,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_VIEWS_WITHIN_ACTUAL_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_VIEWS_WITHIN_ACTUAL_H_
 
+#include <paxsim/judge.h>
+
 #include <string>
 #include <vector>
 
 #include "core/paxos/paxos_message.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
 
 namespace paxosstore::sim {

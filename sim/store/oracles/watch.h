@@ -6,6 +6,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_WATCH_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_WATCH_H_
 
+#include <paxsim/judge.h>
+
 #include <string_view>
 #include <utility>
 
@@ -13,7 +15,7 @@
 #include "core/base/ids.h"
 #include "core/messages/message.h"
 #include "core/paxoslog/entry_store.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/chosen_agreement.h"
 #include "sim/store/oracles/chosen_kept.h"
 #include "sim/store/oracles/durable_before_visible.h"

@@ -5,7 +5,7 @@
 
 #include "sim/store/run/faults/fault_table.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 using sim::FaultKind;
@@ -130,9 +130,9 @@ std::vector<std::string> Adapt(const Means& means, sim::FaultPlan* plan) {
     const std::string_view why = WhyNot(fault, means);
     const std::string_view how = HowElse(fault.kind);
     if (!why.empty() && (sim::Injects(fault.kind) || fault.when.on())) {
-      impossible[why].insert(sim::ToString(fault.kind));
+      impossible[why].insert(paxsim::ToString(fault.kind));
     } else if (!how.empty()) {
-      different[how].insert(sim::ToString(fault.kind));
+      different[how].insert(paxsim::ToString(fault.kind));
     }
   }
   std::erase_if(*plan, [&](const sim::Fault& fault) { return !WhyNot(fault, means).empty(); });
@@ -185,4 +185,4 @@ std::vector<std::string> Differences(const sim::Scenario& scenario, const Means&
   return lines;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -2,14 +2,16 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_ABILITIES_H_
 #define PAXOSSTORE_SIM_STORE_REAL_ABILITIES_H_
 
+#include <paxsim/fault.h>
+
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // The means of fault injection that are available in this run.
 struct Means {
@@ -42,6 +44,6 @@ std::vector<std::string> Adapt(const Means& means, sim::FaultPlan* plan);
 // nodes ignores or implements differently.
 std::vector<std::string> Differences(const sim::Scenario& scenario, const Means& means);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_ABILITIES_H_

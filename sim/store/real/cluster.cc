@@ -8,7 +8,7 @@
 
 #include "sim/store/real/node_connection.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 Cluster::Cluster(std::vector<NodePlan> plans, std::vector<int> networks) {
   for (size_t i = 0; i < plans.size(); ++i) {
@@ -96,4 +96,4 @@ std::string LastLines(const std::string& log, size_t lines) {
   return text;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

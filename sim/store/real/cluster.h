@@ -2,17 +2,19 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_CLUSTER_H_
 #define PAXOSSTORE_SIM_STORE_REAL_CLUSTER_H_
 
+#include <paxsim/simulation.h>
+
 #include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "core/base/ids.h"
-#include "sim/lib/machines/supervisor.h"
+#include "sim/store/library.h"
 #include "sim/store/real/node_plan.h"
 #include "sim/store/real/process.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class Cluster {
  public:
@@ -79,6 +81,6 @@ std::string WhyNotServing(const Address& node);
 // Returns the last `lines` lines of the file `log`, indented.
 std::string LastLines(const std::string& log, size_t lines);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CLUSTER_H_

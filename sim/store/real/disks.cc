@@ -9,7 +9,7 @@
 
 #include "storage/log/format.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 namespace fs = std::filesystem;
@@ -137,4 +137,4 @@ void Disks::ReturnOldFile(NodeId node, uint64_t which) {
                 fs::copy_options::overwrite_existing, ignored);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

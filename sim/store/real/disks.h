@@ -2,13 +2,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_DISKS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_DISKS_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <filesystem>
 
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 #include "sim/store/real/cluster.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class Disks {
  public:
@@ -47,6 +49,6 @@ class Disks {
   sim::RandomStream random_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_DISKS_H_

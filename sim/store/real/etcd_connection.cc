@@ -8,7 +8,7 @@
 #include "sim/store/real/etcd_requests.h"
 #include "sim/store/real/node_connection.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 using google::protobuf::MessageLite;
@@ -87,4 +87,4 @@ std::unique_ptr<NodeConnection> MakeEtcdConnection(const Address& address) {
   return std::make_unique<EtcdConnection>(address);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -6,7 +6,7 @@
 #include "core/model/whole_state.h"
 #include "sim/store/clients/workload/commands/forms.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 std::string WhyNotEtcd(const sim::WorkloadSpec& workload) {
   for (const sim::CommandWeight& one : workload.mix) {
@@ -57,4 +57,4 @@ EtcdStep StepOf(const model::Command& command, const std::optional<EtcdKey>& key
   return {std::move(done.reply), std::move(transaction)};
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

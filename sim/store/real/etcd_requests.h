@@ -11,7 +11,7 @@
 #include "net/client/etcd.pb.h"
 #include "sim/store/clients/workload/workload_spec.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // Returns why etcd cannot serve this workload, or "" if it can.
 std::string WhyNotEtcd(const sim::WorkloadSpec& workload);
@@ -41,6 +41,6 @@ struct EtcdStep {
 // result unless the key has changed. REQUIRES: `key` has a value if ReadsFirst(command).
 EtcdStep StepOf(const model::Command& command, const std::optional<EtcdKey>& key);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_ETCD_REQUESTS_H_

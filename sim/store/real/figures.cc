@@ -5,7 +5,7 @@
 #include "absl/strings/str_format.h"
 #include "core/model/number.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr Duration kInfoTakesMax = Seconds(5);
@@ -88,4 +88,4 @@ std::string SideBySide(const Figures& real, const Figures& simulated) {
   return text;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

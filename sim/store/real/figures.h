@@ -13,7 +13,7 @@
 #include "sim/store/model/history/recorded_history.h"
 #include "sim/store/real/node_connection.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 struct Figures {
   // The counters of all shards, summed. Real nodes count only since their last start.
@@ -31,6 +31,6 @@ std::vector<Duration> TimesOf(const sim::RecordedHistory& history);
 // Formats the statistics of a real run and of a simulated run as a human-readable table.
 std::string SideBySide(const Figures& real, const Figures& simulated);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_FIGURES_H_

@@ -6,7 +6,7 @@
 
 #include "sim/store/real/node_connection.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr Duration kFinalReadTimeout = Seconds(5);
@@ -63,4 +63,4 @@ std::optional<FinalReads::Difference> FinalReads::FindDifference(uint32_t object
   return difference;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -12,7 +12,7 @@
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class FinalReads {
  public:
@@ -47,6 +47,6 @@ class FinalReads {
   uint64_t reads_ = 0;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_FINAL_READS_H_

@@ -4,7 +4,7 @@
 
 #include "sim/store/run/faults/store_faults.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 using sim::Fault;
 
@@ -163,4 +163,4 @@ void Injector::Heal() {
   }
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -2,18 +2,20 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_INJECTOR_H_
 #define PAXOSSTORE_SIM_STORE_REAL_INJECTOR_H_
 
+#include <paxsim/counts.h>
+#include <paxsim/injector.h>
+
 #include <optional>
 #include <vector>
 
-#include "sim/lib/faults/injector.h"
-#include "sim/lib/kernel/counts.h"
+#include "sim/store/library.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/disks.h"
 #include "sim/store/real/links.h"
 #include "sim/store/real/machine_faults.h"
 #include "sim/store/real/operator.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // The components into which faults are injected.
 struct Targets {
@@ -62,6 +64,6 @@ class Injector {
   sim::FaultPlan done_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_INJECTOR_H_

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // As in the simulator, a link drops packets while its backlog exceeds this duration.
@@ -76,4 +76,4 @@ PacketFate LinkTable::Decide(uint32_t from, uint32_t to, size_t bytes, Instant n
   return fate;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -4,13 +4,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_
 #define PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_
 
+#include <paxsim/sim_network.h>
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <vector>
 
-#include "sim/lib/kernel/sim_random.h"
-#include "sim/lib/network/sim_network.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // What the network does with one packet. The packet is delivered once after each delay in
 // `arrivals`, so an empty list means that it is dropped.
@@ -68,6 +70,6 @@ class LinkTable {
   sim::LinkCounters counters_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_

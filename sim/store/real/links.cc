@@ -9,7 +9,7 @@
 #include "sim/store/real/machines.h"
 #include "sim/store/real/packet.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr Duration kLook = Milliseconds(20);  // how often to poll for the end of the run
@@ -175,4 +175,4 @@ sim::LinkCounters Links::counters() {
   return table_.counters();
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

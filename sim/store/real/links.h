@@ -17,7 +17,7 @@
 #include "sim/store/real/link_table.h"
 #include "sim/store/real/stopwatch.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class Links {
  public:
@@ -78,6 +78,6 @@ class Links {
   std::thread thread_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_LINKS_H_

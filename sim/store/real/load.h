@@ -2,19 +2,21 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_LOAD_H_
 #define PAXOSSTORE_SIM_STORE_REAL_LOAD_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <vector>
 
-#include "sim/lib/kernel/judge.h"
 #include "sim/store/clients/workload/client_observer.h"
+#include "sim/store/library.h"
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/waits.h"
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // Returns the actor id of the first client in a run at the level of shards. Real clients use the
 // same ids, because their random choices are derived from them.
@@ -55,6 +57,6 @@ std::unique_ptr<Load> StartRespLoad(const Load::Context& context);
 // Starts the clients of another system, each on a thread of its own.
 std::unique_ptr<Load> StartPlainLoad(const Load::Context& context);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_LOAD_H_

@@ -8,7 +8,7 @@
 
 #include "core/base/check.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // Reads the clock against which the preloaded library compares times.
@@ -76,4 +76,4 @@ void MachineFaults::Heal() {
   }
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

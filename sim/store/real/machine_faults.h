@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/real/node_plan.h"
 #include "sim/store/real/preloaded/machine_state.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class MachineFaults {
  public:
@@ -42,6 +42,6 @@ class MachineFaults {
   std::vector<MachineState*> states_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_MACHINE_FAULTS_H_

@@ -19,7 +19,7 @@
 
 #include "core/base/status_macros.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // The last byte of an address is the number of the node (kClientsHost for the clients).
@@ -152,4 +152,4 @@ void ReleaseSmallDisks(const std::string& folder, bool keep) {
   }
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -11,7 +11,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // The last byte of the clients' IP address. The address of a node ends with the node's number.
 inline constexpr uint8_t kClientsHost = 100;
@@ -45,6 +45,6 @@ Machines OneMachine(uint32_t nodes);
 // files are preserved at the same paths.
 void ReleaseSmallDisks(const std::string& folder, bool keep);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_MACHINES_H_

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr std::string_view kRefusals[] = {"CLUSTERDOWN", "OVERLOADED", "ERR not done", "LOADING",
@@ -20,4 +20,4 @@ sim::Fate FateOf(const model::Reply& reply) {
   return sim::Fate::kOk;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

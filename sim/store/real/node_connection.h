@@ -10,10 +10,10 @@
 #include "core/model/command.h"
 #include "core/model/command_table.h"
 #include "core/model/reply.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/model/history/history.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 enum class Protocol : uint8_t { kResp, kEtcd };
 
@@ -71,6 +71,6 @@ inline std::string Text(const model::Command& command) {
   return text;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_NODE_CONNECTION_H_

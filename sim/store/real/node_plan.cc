@@ -10,7 +10,7 @@
 #include "core/paxos/group.h"
 #include "sim/store/nodes/node_file.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 using sim::kClientPort;
@@ -135,4 +135,4 @@ absl::StatusOr<std::vector<NodePlan>> PlanOtherSystem(const std::string& system,
   return plans;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

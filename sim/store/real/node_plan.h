@@ -12,7 +12,7 @@
 #include "sim/store/run/faults/store_faults.h"
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 struct NodePlan {
   std::string folder;  // the directory with the node's configuration file, log and `data`
@@ -54,6 +54,6 @@ absl::StatusOr<std::vector<NodePlan>> PlanOtherSystem(const std::string& system,
                                                       const std::string& folder,
                                                       const std::vector<std::string>& hosts);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_NODE_PLAN_H_

@@ -7,7 +7,7 @@
 #include "sim/store/run/faults/store_faults.h"
 #include "sim/store/shards/world_options.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 Operator::Operator(const Cluster* cluster) : cluster_(cluster) {
   for (const NodeId node : cluster->nodes()) {
@@ -78,4 +78,4 @@ void Operator::Begin() {
       ProgramStart{words, environment, plan.folder, log(), /*network=*/-1});
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

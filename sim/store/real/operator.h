@@ -3,18 +3,20 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_OPERATOR_H_
 #define PAXOSSTORE_SIM_STORE_REAL_OPERATOR_H_
 
+#include <paxsim/fault.h>
+
 #include <cstdint>
 #include <deque>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/real/cluster.h"
 #include "sim/store/real/process.h"
 #include "sim/store/run/faults/store_faults.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class Operator {
  public:
@@ -43,6 +45,6 @@ class Operator {
   uint64_t attempts_ = 0;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_OPERATOR_H_

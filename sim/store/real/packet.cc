@@ -2,7 +2,7 @@
 
 #include <netinet/in.h>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr size_t kIpHeaderMin = 20, kTcpHeaderMin = 20;
@@ -63,4 +63,4 @@ void MakeReset(std::string* packet) {
   SetWord(tcp + kChecksumAt, ~sum & 0xFFFF, packet);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

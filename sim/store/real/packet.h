@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // Returns the last byte of the destination address, or nullopt if the packet is not IPv4.
 std::optional<uint8_t> DestinationOf(const std::string& packet);
@@ -19,6 +19,6 @@ bool Damage(uint64_t which, std::string* packet);
 // Turns a TCP segment into one that resets its connection.
 void MakeReset(std::string* packet);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_PACKET_H_

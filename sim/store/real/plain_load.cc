@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/clients/workload/client_draws.h"
 #include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/clients/workload/command_maker.h"
@@ -17,7 +17,7 @@
 #include "sim/store/real/shared_history.h"
 #include "sim/store/real/waits.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // Signals all threads of a run to stop, and wakes those that sleep.
@@ -226,4 +226,4 @@ std::unique_ptr<Load> StartPlainLoad(const Load::Context& context) {
   return std::make_unique<PlainLoad>(context);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

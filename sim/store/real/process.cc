@@ -12,7 +12,7 @@
 #include <cstring>
 #include <initializer_list>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr int kCannotStart = 127;  // the exit code that a shell uses
@@ -91,4 +91,4 @@ std::optional<int> Process::exit_code() const {
   return WEXITSTATUS(*status_);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

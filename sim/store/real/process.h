@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 struct ProgramStart {
   std::vector<std::string> argv;
@@ -45,6 +45,6 @@ class Process {
   std::optional<int> status_;  // the exit status from waitpid; nullopt while the process runs
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_PROCESS_H_

@@ -7,7 +7,7 @@
 #include "net/system/real_system.h"
 #include "sim/store/real/node_connection.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // Sorts a map reply by field. Redis promises no order of a hash's fields, but the final reads
@@ -65,4 +65,4 @@ std::unique_ptr<NodeConnection> MakeRespConnection(const Address& address) {
   return std::make_unique<RespConnection>(address);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -1,9 +1,10 @@
 // The load for PaxosStore nodes: the simulator's RESP clients, on one real event loop.
+#include <paxsim/os.h>
+#include <paxsim/run_result.h>
+
 #include <utility>
 
 #include "net/system/real_system.h"
-#include "sim/lib/os/interruption.h"
-#include "sim/lib/run/run_result.h"
 #include "sim/store/clients/oracle_names.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/real/load.h"
@@ -11,7 +12,7 @@
 #include "sim/store/real/testbed_facts.h"
 #include "sim/store/real/wait_recorder.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // Operations that take longer to end stay unknown in the history. That is no failure.
@@ -121,4 +122,4 @@ std::unique_ptr<Load> StartRespLoad(const Load::Context& context) {
   return std::make_unique<RespLoad>(context);
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -1,5 +1,7 @@
 #include "sim/store/real/run.h"
 
+#include <paxsim/os.h>
+
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -8,9 +10,7 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
-#include "net/console/progress_line.h"
-#include "sim/lib/os/host.h"
-#include "sim/lib/os/interruption.h"
+#include "core/runtime/console.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"
 #include "sim/store/real/load.h"
@@ -19,7 +19,7 @@
 #include "sim/store/run/run.h"
 #include "sim/store/shards/operator.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr std::chrono::milliseconds kStep{10};
@@ -238,4 +238,4 @@ absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t se
   return report;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -18,7 +18,7 @@
 #include "sim/store/run/run_report.h"
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 struct RealOptions {
   std::string binary;  // the path of the server binary that the nodes run
@@ -61,6 +61,6 @@ struct RealReport {
 absl::StatusOr<RealReport> RunForReal(const sim::Scenario& scenario, uint64_t seed,
                                       const RealOptions& options);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_RUN_H_

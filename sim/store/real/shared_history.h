@@ -10,7 +10,7 @@
 #include "sim/store/model/history/history.h"
 #include "sim/store/real/stopwatch.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class SharedHistory {
  public:
@@ -56,6 +56,6 @@ class SharedHistory {
   uint64_t names_ = 0;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_SHARED_HISTORY_H_

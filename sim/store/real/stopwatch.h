@@ -4,9 +4,9 @@
 
 #include <chrono>
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class Stopwatch {
  public:
@@ -24,6 +24,6 @@ class Stopwatch {
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_STOPWATCH_H_

@@ -12,7 +12,7 @@
 #include "sim/store/real/etcd_requests.h"
 #include "sim/store/run/fault_plan.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr Duration kLookEvery = Milliseconds(250);
@@ -135,4 +135,4 @@ absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& sce
                                                std::move(faults)});
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

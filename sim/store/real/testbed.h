@@ -15,7 +15,7 @@
 #include "sim/store/real/vitals.h"
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 struct TestbedPlan {
   uint64_t seed;
@@ -70,6 +70,6 @@ class Testbed {
 absl::StatusOr<std::unique_ptr<Testbed>> PrepareTestbed(const sim::Scenario& scenario,
                                                         uint64_t seed, const RealOptions& options);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_TESTBED_H_

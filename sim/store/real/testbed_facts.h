@@ -14,7 +14,7 @@
 #include "sim/store/real/node_connection.h"
 #include "sim/store/real/stopwatch.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 class TestbedFacts final : public sim::ClusterFacts {
  public:
@@ -50,6 +50,6 @@ class TestbedFacts final : public sim::ClusterFacts {
   std::vector<NodeId> nodes_, members_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_TESTBED_FACTS_H_

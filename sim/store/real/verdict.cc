@@ -10,7 +10,7 @@
 #include "sim/store/model/history/linearizability.h"
 #include "sim/store/model/history/sequential.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 namespace {
 
@@ -92,4 +92,4 @@ bool MayFail(const sim::Scenario& scenario, const std::string& oracle) {
   return std::count(scenario.may_fail.begin(), scenario.may_fail.end(), oracle) > 0;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -2,16 +2,18 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_VERDICT_H_
 #define PAXOSSTORE_SIM_STORE_REAL_VERDICT_H_
 
+#include <paxsim/fault.h>
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "sim/lib/faults/fault.h"
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/recorded_history.h"
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // Splits the history of each object into one history per key, because small histories are faster to
 // check and linearizability holds if it holds for each key. An object with a request on several
@@ -35,6 +37,6 @@ bool MajorityUndamaged(const sim::FaultPlan& done, const sim::Scenario& scenario
 // Returns true if the scenario allows this oracle to fail.
 bool MayFail(const sim::Scenario& scenario, const std::string& oracle);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_VERDICT_H_

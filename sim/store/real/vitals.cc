@@ -8,7 +8,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 constexpr size_t kShown = 3;
@@ -45,4 +45,4 @@ LogLines CountLogLines(const std::string& log) {
   return lines;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

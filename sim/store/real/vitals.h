@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // The peak resource usage of one node during the run.
 struct Vitals {
@@ -28,6 +28,6 @@ struct LogLines {
 // Counts the warnings and errors in the paxosstored log file `log`.
 LogLines CountLogLines(const std::string& log);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_VITALS_H_

@@ -10,7 +10,7 @@
 #include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/real/waits.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // A wait begins with an attempt, and lasts until the client's next successful reply. So it includes
 // refusals, timeouts, and operations that the client has given up.
@@ -43,6 +43,6 @@ class WaitRecorder final : public sim::ClientObserver {
   std::vector<Wait> waits_;
 };
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_WAIT_RECORDER_H_

@@ -6,7 +6,7 @@
 
 #include "sim/store/run/faults/fault_table.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 bool Overlap(const Wait& wait, const AppliedFault& fault) {
@@ -122,7 +122,7 @@ std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
   std::map<sim::FaultKind, WaitRow> rows;
   for (const AppliedFault& fault : faults) {
     WaitRow& row = rows[fault.kind];
-    row.fault = std::string(sim::ToString(fault.kind));
+    row.fault = std::string(paxsim::ToString(fault.kind));
     ++row.times;
   }
   for (const Wait& wait : waits) {
@@ -157,4 +157,4 @@ std::vector<AppliedFault> AppliedFaultsOf(const sim::FaultPlan& done, uint32_t n
   return injections;
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -3,13 +3,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
 #define PAXOSSTORE_SIM_STORE_REAL_WAITS_H_
 
+#include <paxsim/fault.h>
+#include <paxsim/run_record.h>
+
 #include <cstdint>
 #include <vector>
 
-#include "sim/lib/campaign/wait_row.h"
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 struct AppliedFault {
   sim::FaultKind kind;
@@ -37,6 +39,6 @@ struct Wait {
 std::vector<WaitRow> LongestWaits(const std::vector<AppliedFault>& faults,
                                   const std::vector<Wait>& waits);
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_WAITS_H_

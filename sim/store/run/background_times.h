@@ -3,7 +3,7 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_BACKGROUND_TIMES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_BACKGROUND_TIMES_H_
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {

@@ -2,9 +2,11 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_CODE_POINTS_H_
 #define PAXOSSTORE_SIM_STORE_RUN_CODE_POINTS_H_
 
+#include <paxsim/buggify.h>
+
 #include <span>
 
-#include "sim/lib/kernel/sometimes.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

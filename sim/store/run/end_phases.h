@@ -4,7 +4,7 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/repair_spec.h"

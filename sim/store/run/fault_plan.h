@@ -3,11 +3,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULT_PLAN_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULT_PLAN_H_
 
+#include <paxsim/fault.h>
+
 #include <cstdint>
 #include <map>
 #include <string>
 
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

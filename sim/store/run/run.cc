@@ -1,9 +1,10 @@
 #include "sim/store/run/run.h"
 
+#include <paxsim/check_guard.h>
+#include <paxsim/judge.h>
+
 #include <memory>
 
-#include "sim/lib/kernel/check_guard.h"
-#include "sim/lib/run/stated_oracles.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/scenario_run.h"
 

@@ -5,15 +5,17 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_RUN_H_
 #define PAXOSSTORE_SIM_STORE_RUN_RUN_H_
 
+#include <paxsim/run_result.h>
+#include <paxsim/trace.h>
+
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "core/runtime/time.h"
-#include "sim/lib/run/run_result.h"
-#include "sim/lib/trace/trace.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/report.h"
 #include "sim/store/run/run_report.h"
 #include "sim/store/run/scenario.h"

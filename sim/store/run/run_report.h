@@ -2,6 +2,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_RUN_REPORT_H_
 #define PAXOSSTORE_SIM_STORE_RUN_RUN_REPORT_H_
 
+#include <paxsim/counts.h>
+#include <paxsim/decisions.h>
+#include <paxsim/options.h>
+#include <paxsim/run_result.h>
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_network.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,14 +16,9 @@
 
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/counts.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/network/sim_network.h"
-#include "sim/lib/run/run_result.h"
-#include "sim/lib/test/options.h"
 #include "sim/store/clients/workload/client_observer.h"
 #include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/recorded_history.h"
 #include "sim/store/oracles/node_fault.h"
 #include "sim/store/run/faults/store_faults.h"
@@ -46,7 +48,7 @@ struct RunReport : RunResult {
   // How often each buggify point made its rare but legal choice.
   Counts buggify;
   // The faults of the run, and the actual lengths of its phases.
-  ::paxsim::Plan plan;
+  paxsim::Plan plan;
   // The clients' operations in the order of their starts, if RunSettings::choices is true.
   std::vector<ScriptedOperation> operations;
   // The operations as the clients saw them, even in a failed run. Set if RunOptions::history is

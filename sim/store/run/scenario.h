@@ -3,15 +3,17 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_SCENARIO_H_
 #define PAXOSSTORE_SIM_STORE_RUN_SCENARIO_H_
 
+#include <paxsim/decisions.h>
+#include <paxsim/performance.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "core/runtime/time.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/run/latency_bound.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/library.h"
 #include "sim/store/nodes/node_options.h"
 #include "sim/store/oracles/probe/probe_options.h"
 #include "sim/store/run/faults/fault_spec.h"

@@ -59,7 +59,7 @@ WorldOptions WorldOptionsOf(const Scenario& scenario, const RunOptions& options)
   return world;
 }
 
-::paxsim::SimSetup ScenarioRun::Setup() const {
+paxsim::SimSetup ScenarioRun::Setup() const {
   return {{.buggify = scenario_.buggify.value_or(Ratio{}),
            .calm_time = scenario_.calm_time,
            .grace = scenario_.grace,
@@ -71,7 +71,7 @@ WorldOptions WorldOptionsOf(const Scenario& scenario, const RunOptions& options)
           options_};
 }
 
-void ScenarioRun::Attach(::paxsim::Sim* sim, StoreInjector* injector, Recorder* recorder,
+void ScenarioRun::Attach(paxsim::Sim* sim, StoreInjector* injector, Recorder* recorder,
                          History* history) {
   sim_ = sim;
   injector_ = injector;
@@ -133,9 +133,9 @@ LuaClients* ScenarioRun::LoadLua(Judge* judge) {
   return &lua_.emplace(scenario_.workload, scenario_.world.nodes, judge);
 }
 
-::paxsim::ClientTotals ScenarioRun::Totals() {
+paxsim::ClientTotals ScenarioRun::Totals() {
   const ClientCounters counters = client_counters();
-  ::paxsim::ClientTotals totals;
+  paxsim::ClientTotals totals;
   totals.begun = counters.ok + counters.not_done + counters.unknown;
   totals.answered = counters.ok;
   totals.not_done = counters.not_done;

@@ -3,20 +3,22 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_SCENARIO_RUN_H_
 #define PAXOSSTORE_SIM_STORE_RUN_SCENARIO_RUN_H_
 
+#include <paxsim/sim.h>
+
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/lib/test/sim.h"
 #include "sim/store/clients/workload/client_cuts.h"
 #include "sim/store/clients/workload/lua_clients.h"
+#include "sim/store/library.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/run.h"
 
 namespace paxosstore::sim {
 
-class ScenarioRun : public ::paxsim::Sim::Workload {
+class ScenarioRun : public paxsim::Sim::Workload {
  public:
   // Carries out the run and returns its report. `given` is the scenario before DrawSwarm.
   RunReport Complete(const Scenario& given);
@@ -26,10 +28,10 @@ class ScenarioRun : public ::paxsim::Sim::Workload {
   // `scenario` is a result of DrawSwarm. It and `options` must outlive the run.
   ScenarioRun(const Scenario& scenario, const RunOptions& options)
       : scenario_(scenario), options_(options) {}
-  ::paxsim::SimSetup Setup() const;
+  paxsim::SimSetup Setup() const;
   // Gives `sim` its clients, its faults and its recorder, which may be null. The constructor of a
   // subclass must call this.
-  void Attach(::paxsim::Sim* sim, StoreInjector* injector, Recorder* recorder, History* history);
+  void Attach(paxsim::Sim* sim, StoreInjector* injector, Recorder* recorder, History* history);
 
   // Adds the phases and checks that follow when the clients have stopped.
   virtual void AddPhases() = 0;
@@ -55,14 +57,14 @@ class ScenarioRun : public ::paxsim::Sim::Workload {
   ClientCuts cuts_;
 
  private:
-  ::paxsim::ClientTotals Totals() final;
+  paxsim::ClientTotals Totals() final;
   std::string Blame(size_t request) final;
   void CheckAcknowledged(const Scenario& given);
   void AddConditions(const Scenario& given, RunReport* report);
   RunReport MakeReport();
 
   std::optional<LuaClients> lua_;
-  ::paxsim::Sim* sim_ = nullptr;
+  paxsim::Sim* sim_ = nullptr;
   StoreInjector* injector_ = nullptr;
   History* history_ = nullptr;
 };

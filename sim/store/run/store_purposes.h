@@ -2,12 +2,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_STORE_PURPOSES_H_
 
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/buggify.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/network/sim_network.h"
-#include "sim/lib/system/threads.h"
+#include <paxsim/buggify.h>
+#include <paxsim/computer.h>
+#include <paxsim/decisions.h>
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_network.h>
+
 #include "sim/store/clients/workload/client_draws.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

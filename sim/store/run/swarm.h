@@ -7,7 +7,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_SWARM_H_
 #define PAXOSSTORE_SIM_STORE_RUN_SWARM_H_
 
-#include "sim/lib/kernel/sim_random.h"
+#include <paxsim/sim_random.h>
+
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

@@ -5,9 +5,11 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_SWARM_FOCUS_H_
 #define PAXOSSTORE_SIM_STORE_RUN_SWARM_FOCUS_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

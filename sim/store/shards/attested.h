@@ -5,6 +5,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_ATTESTED_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_ATTESTED_H_
 
+#include <paxsim/sim_disk.h>
+
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -12,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/disk/sim_disk.h"
+#include "sim/store/library.h"
 #include "storage/log/format.h"
 
 namespace paxosstore::sim {

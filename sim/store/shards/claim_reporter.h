@@ -3,10 +3,12 @@
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_CLAIM_REPORTER_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_CLAIM_REPORTER_H_
 
+#include <paxsim/sim_disk.h>
+
 #include <optional>
 #include <string_view>
 
-#include "sim/lib/disk/sim_disk.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/claims.h"
 #include "sim/store/shards/replica.h"
 

@@ -1,11 +1,13 @@
 // Functions that damage the disks of one node and know the store's files.
-// sim/lib/machines/disk_faults.h has the general ones.
+// paxsim/disk_faults.h has the general ones.
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_DISK_VERBS_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_DISK_VERBS_H_
 
+#include <paxsim/disk_faults.h>
+
 #include <cstdint>
 
-#include "sim/lib/machines/disk_faults.h"
+#include "sim/store/library.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {

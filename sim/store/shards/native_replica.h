@@ -9,11 +9,7 @@
 
 #include "core/cluster/placement.h"
 #include "core/replica/context/shard_stats.h"
-#include "core/runtime/clock.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 #include "net/node/host/shard_host.h"
 #include "sim/store/shards/replica.h"
 

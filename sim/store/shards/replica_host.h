@@ -3,6 +3,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_REPLICA_HOST_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_REPLICA_HOST_H_
 
+#include <paxsim/sim_disk.h>
+#include <paxsim/simulation.h>
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -14,8 +17,7 @@
 #include "core/elements/storage_engine.h"
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/machines/simulation.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/no_gap.h"
 #include "sim/store/oracles/requests_end.h"
 #include "sim/store/oracles/watch.h"

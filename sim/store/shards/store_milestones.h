@@ -2,7 +2,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_STORE_MILESTONES_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_STORE_MILESTONES_H_
 
-#include "sim/lib/machines/milestone.h"
+#include <paxsim/milestone.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -30,7 +30,7 @@ constexpr Duration kRequestCheckEvery = Seconds(1);
 
 }  // namespace
 
-World::World(uint64_t seed, WorldOptions options, ::paxsim::SimSetup setup)
+World::World(uint64_t seed, WorldOptions options, paxsim::SimSetup setup)
     : Sim(seed, options.link, options.disk, std::move(setup)),
       options_(std::move(options)),
       placement_(PlacementOf(options_)),

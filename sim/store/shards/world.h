@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_WORLD_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_WORLD_H_
 
+#include <paxsim/sim.h>
+
 #include <array>
 #include <cstdint>
 #include <deque>
@@ -17,7 +19,7 @@
 #include "core/cluster/placement.h"
 #include "core/replica/context/shard_stats.h"
 #include "core/wire/message_bytes.h"
-#include "sim/lib/test/sim.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/no_gap.h"
@@ -34,11 +36,11 @@
 
 namespace paxosstore::sim {
 
-class World : public ::paxsim::Sim {
+class World : public paxsim::Sim {
  public:
   using Result = paxosstore::Result;  // Sim::Result would hide this type.
 
-  World(uint64_t seed, WorldOptions options, ::paxsim::SimSetup setup = {});
+  World(uint64_t seed, WorldOptions options, paxsim::SimSetup setup = {});
   ~World() override;
 
   // Kills the node's process and restarts it with the other build, as in an upgrade or a downgrade:

@@ -2,6 +2,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_SHARDS_WORLD_OPTIONS_H_
 #define PAXOSSTORE_SIM_STORE_SHARDS_WORLD_OPTIONS_H_
 
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_network.h>
+
 #include <cstdint>
 #include <map>
 #include <set>
@@ -10,8 +13,7 @@
 
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/network/sim_network.h"
+#include "sim/store/library.h"
 #include "sim/store/shards/native_replica.h"
 #include "sim/store/shards/small_engines.h"
 #include "storage/engines/engine_options.h"

@@ -2,7 +2,7 @@
 # FixtureUnderTest(), and the suite: see README.md.
 paxosstore_library(engine_suite
   SOURCES copy_run.cc engine_check.cc engine_machine.cc engine_run.cc truth.cc
-  LINK core_elements sim_base)
+  LINK core_elements paxsim_base)
 # With precompiled headers g++ 12 warns falsely about what it inlines here.
 set_source_files_properties(truth.cc PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 add_library(engine_suite_tests OBJECT random_test.cc)

@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_TESTS_CONFORMANCE_ENGINE_ENGINE_CHECK_H_
 #define PAXOSSTORE_TESTS_CONFORMANCE_ENGINE_ENGINE_CHECK_H_
 
+#include <paxsim/sim_random.h>
+
 #include <memory>
 #include <string>
 #include <string_view>
 
 #include "core/elements/storage_engine.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 #include "tests/conformance/engine/truth.h"
 
 namespace paxosstore {

@@ -10,8 +10,7 @@
 
 #include "absl/status/statusor.h"
 #include "core/elements/storage_engine.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

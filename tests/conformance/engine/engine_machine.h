@@ -3,14 +3,16 @@
 #ifndef PAXOSSTORE_TESTS_CONFORMANCE_ENGINE_ENGINE_MACHINE_H_
 #define PAXOSSTORE_TESTS_CONFORMANCE_ENGINE_ENGINE_MACHINE_H_
 
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_executor.h>
+
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 
 #include "absl/status/status.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/library.h"
 #include "tests/conformance/engine/engine_fixture.h"
 
 namespace paxosstore {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "core/elements/storage_engine.h"
-#include "core/runtime/executor.h"
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 

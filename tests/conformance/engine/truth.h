@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_TESTS_CONFORMANCE_ENGINE_TRUTH_H_
 #define PAXOSSTORE_TESTS_CONFORMANCE_ENGINE_TRUTH_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstddef>
 #include <map>
 #include <string>
@@ -11,7 +13,7 @@
 
 #include "core/base/ids.h"
 #include "core/elements/element_batch.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore {
 

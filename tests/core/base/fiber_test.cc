@@ -1,6 +1,5 @@
-#include "core/base/fiber.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/runtime/fiber.h>
 
 #include <memory>
 #include <stdexcept>
@@ -9,6 +8,9 @@
 
 namespace paxosstore {
 namespace {
+
+using paxsim::Fiber;
+using paxsim::FiberStackPtr;
 
 TEST(FiberTest, RunsOnlyWhileItIsResumed) {
   std::string steps;

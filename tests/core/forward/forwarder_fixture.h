@@ -3,6 +3,11 @@
 #define PAXOSSTORE_TESTS_CORE_FORWARD_FORWARDER_FIXTURE_H_
 
 #include <gtest/gtest.h>
+#include <paxsim/decisions.h>
+#include <paxsim/determinism_hash.h>
+#include <paxsim/event_queue.h>
+#include <paxsim/sim_executor.h>
+#include <paxsim/sim_random.h>
 
 #include <deque>
 #include <memory>
@@ -12,12 +17,7 @@
 
 #include "core/forward/forwarder.h"
 #include "core/model/command_table.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/kernel/determinism_hash.h"
-#include "sim/lib/kernel/event_queue.h"
-#include "sim/lib/kernel/sim_clock.h"
-#include "sim/lib/kernel/sim_executor.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore {
 

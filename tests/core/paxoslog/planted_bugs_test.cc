@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "core/base/ids.h"
 #include "core/base/planted_bug.h"
 #include "tests/core/paxoslog/schedule.h"
 

@@ -1,6 +1,6 @@
-#include "core/runtime/backoff.h"
-
 #include <gtest/gtest.h>
+
+#include "core/runtime/runtime.h"
 
 namespace paxosstore {
 namespace {

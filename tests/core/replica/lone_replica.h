@@ -4,6 +4,9 @@
 #ifndef PAXOSSTORE_TESTS_CORE_REPLICA_LONE_REPLICA_H_
 #define PAXOSSTORE_TESTS_CORE_REPLICA_LONE_REPLICA_H_
 
+#include <paxsim/decisions.h>
+#include <paxsim/sim_executor.h>
+
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,8 +21,7 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/objects/objects.h"
-#include "sim/lib/kernel/decisions.h"
-#include "sim/lib/kernel/sim_clock.h"
+#include "sim/store/library.h"
 #include "tests/conformance/engine/reference_engine.h"
 #include "tests/storage/machine.h"
 

@@ -1,5 +1,5 @@
 add_library(campaign_samples STATIC samples.cc)
-target_link_libraries(campaign_samples PUBLIC reports_campaign PRIVATE sim_shrink sim_store_subject paxosstore::warnings)
+target_link_libraries(campaign_samples PUBLIC paxsim_campaign_reports PRIVATE paxsim_shrink sim_store_subject paxosstore::warnings)
 add_executable(write_campaign_samples write_samples.cc)
 target_link_libraries(write_campaign_samples PRIVATE campaign_samples paxosstore::warnings)
 add_dependencies(tests_reports write_campaign_samples)

@@ -1,10 +1,10 @@
-#include "reports/campaign/confidence.h"
+#include "sim/lib/reports/campaign/confidence.h"
 
 #include <gtest/gtest.h>
 
 #include <cmath>
 
-namespace paxosstore::reports {
+namespace paxsim::reports {
 namespace {
 
 TEST(Confidence, WithoutFailuresItIsTheRuleOfThree) {
@@ -45,4 +45,4 @@ TEST(Confidence, TheChanceToFindSoFewIsTheBinomialSum) {
 }
 
 }  // namespace
-}  // namespace paxosstore::reports
+}  // namespace paxsim::reports

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "reports/campaign/derived.h"
-#include "reports/campaign/page.h"
+#include "sim/lib/reports/campaign/derived.h"
+#include "sim/lib/reports/campaign/page.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "tests/reports/campaign/page_of.h"
 #include "tests/reports/campaign/samples.h"

@@ -1,4 +1,4 @@
-#include "reports/campaign/json.h"
+#include "sim/lib/reports/campaign/json.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -77,7 +77,7 @@ TEST(CampaignJson, EqualCampaignsDifferInTimingOnly) {
   CampaignReport two = one;
   two.timing = {.wall_ms = 1, .cpu_us = 2, .scenario_cpu_us = {}};
   for (FailureGroup& group : two.groups) {
-    for (RunRecord& run : group.runs) run.cpu_us = 99;
+    for (sim::RunRecord& run : group.runs) run.cpu_us = 99;
   }
   json first = Parsed(one), second = Parsed(two);
   EXPECT_NE(first, second);

@@ -1,4 +1,4 @@
-#include "reports/campaign/junit.h"
+#include "sim/lib/reports/campaign/junit.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "reports/campaign/page.h"
+#include "sim/lib/reports/campaign/page.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

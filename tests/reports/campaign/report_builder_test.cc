@@ -1,14 +1,14 @@
-#include "reports/campaign/report_builder.h"
+#include "sim/lib/reports/campaign/report_builder.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "reports/campaign/verdict.h"
+#include "sim/lib/reports/campaign/verdict.h"
 #include "sim/store/run/bugs/canary_bugs.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 CampaignHeader SomeHeader(uint32_t shards = 1) {
@@ -23,8 +23,8 @@ CampaignHeader SomeHeader(uint32_t shards = 1) {
   return header;
 }
 
-reports::RunRecord HonestRun(uint64_t seed, const std::string& oracle = "") {
-  reports::RunRecord run;
+sim::RunRecord HonestRun(uint64_t seed, const std::string& oracle = "") {
+  sim::RunRecord run;
   run.seed = seed;
   run.scenario = seed % 2 == 1 ? "s/a.textproto" : "s/b.textproto";
   run.trace_hash = seed * 1000 + 7;
@@ -35,8 +35,8 @@ reports::RunRecord HonestRun(uint64_t seed, const std::string& oracle = "") {
   return run;
 }
 
-reports::RunRecord CanaryRun(uint64_t seed, const CanaryBug& bug, bool found) {
-  reports::RunRecord run = HonestRun(seed, found ? "one chosen value" : "");
+sim::RunRecord CanaryRun(uint64_t seed, const CanaryBug& bug, bool found) {
+  sim::RunRecord run = HonestRun(seed, found ? "one chosen value" : "");
   run.canary = std::string(bug.name);
   return run;
 }
@@ -66,7 +66,7 @@ std::string Digest(const reports::CampaignReport& report) {
 }
 
 TEST(ReportBuilder, TheOrderOfRunsChangesNothing) {
-  std::vector<reports::RunRecord> runs;
+  std::vector<sim::RunRecord> runs;
   for (uint64_t seed = 1; seed <= 12; ++seed) {
     runs.push_back(HonestRun(seed, seed % 5 == 0   ? "oracle one"
                                    : seed % 4 == 0 ? "oracle two"
@@ -92,7 +92,7 @@ TEST(ReportBuilder, ARunThatIsToldTwiceCountsOnce) {
   EXPECT_TRUE(builder.Add(HonestRun(3)).ok());
   EXPECT_TRUE(builder.Add(HonestRun(3)).ok());
   EXPECT_EQ(builder.Finish().all.runs, 1u);
-  reports::RunRecord other = HonestRun(3);
+  sim::RunRecord other = HonestRun(3);
   other.trace_hash ^= 1;
   const absl::Status added = builder.Add(other);
   EXPECT_TRUE(absl::IsDataLoss(added));
@@ -117,7 +117,7 @@ TEST(ReportBuilder, AWhenThatNeverFiresMakesTheCampaignRedOnceThereAreEnoughRuns
     header.seeds = seeds;
     ReportBuilder builder(header);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
-      reports::RunRecord run = HonestRun(seed);
+      sim::RunRecord run = HonestRun(seed);
       if (seed % 2 == 1) run.conditions["crash n1"] = seed == fires_at;
       EXPECT_TRUE(builder.Add(run).ok());
     }
@@ -186,4 +186,4 @@ TEST(ChanceOfAtMost, IsThatOfCountingAllOutcomes) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "core/base/sometimes.h"
-#include "reports/campaign/derived.h"
+#include "sim/lib/reports/campaign/derived.h"
 #include "sim/lib/shrink/failure_case.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/faults/fault_table.h"
@@ -77,8 +77,8 @@ void Add(const ScenarioRow& row, ScenarioRow* sum) {
   sim::AddCounts(row.faults, &sum->faults);
 }
 
-RunRecord Failed(const ScenarioRow& row, uint64_t seed, const std::string& what) {
-  RunRecord run;
+sim::RunRecord Failed(const ScenarioRow& row, uint64_t seed, const std::string& what) {
+  sim::RunRecord run;
   run.seed = seed;
   run.scenario = row.path;
   run.failure = {"one chosen value", what, {Instant{1'250'000'000}, 31'415 + seed % 1'000}};
@@ -151,7 +151,7 @@ CampaignReport WithHostileTexts() {
   FailureGroup& group = report.groups.front();
   group.stored = "javascript:alert(1)//" + Hostile();
   group.trace = group.small_size = Hostile();
-  for (RunRecord& run : group.runs) run.replay = Hostile() + " --seed 1";
+  for (sim::RunRecord& run : group.runs) run.replay = Hostile() + " --seed 1";
   AddCanaries(&report, 2, 1);
   report.canaries.rows[0].bug = report.canaries.rows[0].mechanism = Hostile();
   report.sometimes[0] = {Hostile(), Hostile(), 0};

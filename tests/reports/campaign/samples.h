@@ -6,7 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "reports/campaign/campaign_report.h"
+#include "sim/lib/reports/campaign/campaign_report.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 

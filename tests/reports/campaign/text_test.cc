@@ -1,4 +1,4 @@
-#include "reports/campaign/text.h"
+#include "sim/lib/reports/campaign/text.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

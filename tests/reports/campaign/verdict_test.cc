@@ -1,10 +1,10 @@
-#include "reports/campaign/verdict.h"
+#include "sim/lib/reports/campaign/verdict.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reports/campaign/derived.h"
-#include "reports/campaign/fault_families.h"
+#include "sim/lib/reports/campaign/derived.h"
+#include "sim/lib/reports/campaign/fault_families.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "tests/reports/campaign/samples.h"
 

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "reports/campaign/json.h"
-#include "reports/campaign/junit.h"
-#include "reports/campaign/page.h"
+#include "sim/lib/reports/campaign/json.h"
+#include "sim/lib/reports/campaign/junit.h"
+#include "sim/lib/reports/campaign/page.h"
 #include "tests/reports/campaign/samples.h"
 
 int main(int argc, char** argv) {

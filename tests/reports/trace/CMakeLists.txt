@@ -1,10 +1,10 @@
-paxosstore_library(reports_made_trace SOURCES made_trace.cc program_traces.cc LINK core_runtime)
+paxosstore_library(reports_made_trace SOURCES made_trace.cc program_traces.cc LINK core_base)
 paxosstore_test(trace_page_test
   SOURCES note_ends_test.cc page_test.cc perfetto_test.cc trace_json_test.cc
-  LIBRARIES reports_trace reports_made_trace LABELS unit)
+  LIBRARIES paxsim_trace_reports reports_made_trace LABELS unit)
 
 add_executable(write_trace_pages write_pages.cc)
-target_link_libraries(write_trace_pages PRIVATE reports_trace reports_made_trace paxosstore::warnings)
+target_link_libraries(write_trace_pages PRIVATE paxsim_trace_reports reports_made_trace paxosstore::warnings)
 set_target_properties(write_trace_pages PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 add_dependencies(tests_reports write_trace_pages)
 

@@ -3,9 +3,11 @@
 #ifndef PAXOSSTORE_TESTS_REPORTS_TRACE_MADE_TRACE_H_
 #define PAXOSSTORE_TESTS_REPORTS_TRACE_MADE_TRACE_H_
 
+#include <paxsim/trace.h>
+
 #include <cstdint>
 
-#include "sim/lib/trace/trace.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 

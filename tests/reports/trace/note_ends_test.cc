@@ -1,7 +1,9 @@
-#include "reports/trace/note_ends.h"
+#include "sim/lib/reports/trace/note_ends.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -1,4 +1,4 @@
-#include "reports/trace/page.h"
+#include "sim/lib/reports/trace/page.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "reports/trace/perfetto.h"
+#include "sim/lib/reports/trace/perfetto.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

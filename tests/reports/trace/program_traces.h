@@ -2,7 +2,9 @@
 #ifndef PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
 #define PAXOSSTORE_TESTS_REPORTS_TRACE_PROGRAM_TRACES_H_
 
-#include "sim/lib/trace/trace.h"
+#include <paxsim/trace.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 

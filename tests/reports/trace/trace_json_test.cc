@@ -1,9 +1,10 @@
-#include "reports/trace/trace_json.h"
+#include "sim/lib/reports/trace/trace_json.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "nlohmann/json.hpp"
+#include "sim/store/library.h"
 
 namespace paxosstore::reports {
 namespace {

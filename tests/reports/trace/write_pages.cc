@@ -4,7 +4,7 @@
 #include <iostream>
 #include <string>
 
-#include "reports/trace/page.h"
+#include "sim/lib/reports/trace/page.h"
 #include "tests/reports/trace/made_trace.h"
 #include "tests/reports/trace/program_traces.h"
 

@@ -1,11 +1,10 @@
-#include "sim/lib/campaign/campaign_shard.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/campaign.h>
 
 #include <map>
 #include <set>
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 Environment Of(std::map<std::string, std::string> variables) {
@@ -93,4 +92,4 @@ TEST(Shard, WhatTheEnvironmentLeavesOutIsAnError) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

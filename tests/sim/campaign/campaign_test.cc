@@ -1,13 +1,12 @@
-#include "sim/lib/campaign/campaign.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/campaign.h>
 
 #include <map>
 
 #include "sim/store/run/bugs/canary_bugs.h"
 #include "sim/store/run/subject/store_case.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 sim::Scenario SmallScenario() {
@@ -145,4 +144,4 @@ TEST(Campaign, EachScenarioRepeatsItsShareOfSeeds) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -7,7 +7,7 @@
 #include "scenarios/loader.h"
 #include "sim/store/run/bugs/canary_bugs.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 TEST(CanaryBugs, AreThoseThatTheSwarmFindsOften) {
@@ -45,4 +45,4 @@ TEST(Canaries, AreNoneIfNoneAreWanted) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

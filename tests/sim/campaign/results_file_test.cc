@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 namespace fs = std::filesystem;
@@ -34,12 +34,12 @@ CampaignHeader HeaderOfFile() {
   return header;
 }
 
-sim::RunRecord SomeRun(uint64_t seed) {
-  sim::RunRecord run;
+RunRecord SomeRun(uint64_t seed) {
+  RunRecord run;
   run.seed = seed;
   run.scenario = "scenarios/a.textproto";
   run.canary = "PromiseNotSynced";
-  run.failure = sim::Failure{"one chosen value", "entry 3 of \"k\":\n\ttwo", {Instant{-5}, 77}};
+  run.failure = Failure{"one chosen value", "entry 3 of \"k\":\n\ttwo", {Instant{-5}, 77}};
   run.allowed_failure = "x";
   run.replay = "paxsim run";
   run.trace_hash = ~uint64_t{0} - seed;
@@ -74,7 +74,7 @@ class ResultsFileTest : public ::testing::Test {
   void Write(uint64_t runs) {
     const auto file = ResultsFile::Open(path());
     ASSERT_TRUE(file.ok()) << file.status().message();
-    ASSERT_TRUE((*file)->Read([](const sim::RunRecord&) {}).ok());
+    ASSERT_TRUE((*file)->Read([](const RunRecord&) {}).ok());
     ASSERT_TRUE((*file)->Begin(HeaderOfFile()).ok());
     for (uint64_t seed = 1; seed <= runs; ++seed) {
       ASSERT_TRUE((*file)->Append(SomeRun(seed)).ok());
@@ -91,7 +91,7 @@ class ResultsFileTest : public ::testing::Test {
   // The runs that can be read, or the error.
   std::string Read() const {
     std::string seeds;
-    const auto header = ReadResults(path(), [&](const sim::RunRecord& run) {
+    const auto header = ReadResults(path(), [&](const RunRecord& run) {
       seeds += (seeds.empty() ? "" : " ") + std::to_string(run.seed);
     });
     return header.ok() ? seeds : std::string(header.status().message());
@@ -104,7 +104,7 @@ TEST(ResultsLines, KeepWhatTheyAreGiven) {
   const std::string line = RunLine(SomeRun(9));
   const absl::StatusOr<ResultsLine> parsed = ParseLine(line);
   ASSERT_TRUE(parsed.ok()) << parsed.status().message();
-  const auto& run = std::get<sim::RunRecord>(*parsed);
+  const auto& run = std::get<RunRecord>(*parsed);
   EXPECT_EQ(RunLine(run), line);
   EXPECT_EQ(run.faults, SomeRun(9).faults);
   EXPECT_EQ(run.sometimes, SomeRun(9).sometimes);
@@ -121,13 +121,13 @@ TEST(ResultsLines, KeepWhatTheyAreGiven) {
 }
 
 TEST(ResultsLines, BytesThatAreNoTextDoNotBreakTheFile) {
-  sim::RunRecord run = SomeRun(1);
+  RunRecord run = SomeRun(1);
   run.failure->what = "\xff\xfe\n";
   const std::string line = RunLine(run);
   EXPECT_EQ(line.find('\n'), std::string::npos);
   const absl::StatusOr<ResultsLine> parsed = ParseLine(line);
   ASSERT_TRUE(parsed.ok());
-  EXPECT_EQ(RunLine(std::get<sim::RunRecord>(*parsed)), line);
+  EXPECT_EQ(RunLine(std::get<RunRecord>(*parsed)), line);
 }
 
 TEST(ResultsLines, EveryChangedByteIsNoticed) {
@@ -219,7 +219,7 @@ TEST_F(ResultsFileTest, DamageBeforeWholeLinesIsNamed) {
   EXPECT_NE(Read().find("results.jsonl:3: the line's checksum does not match, and line 4"),
             std::string::npos)
       << Read();
-  EXPECT_FALSE((*ResultsFile::Open(path()))->Read([](const sim::RunRecord&) {}).ok());
+  EXPECT_FALSE((*ResultsFile::Open(path()))->Read([](const RunRecord&) {}).ok());
   EXPECT_EQ(Bytes(), bytes) << "nothing is cut off that somebody could mend";
 }
 
@@ -240,4 +240,4 @@ TEST_F(ResultsFileTest, ThereHasToBeOne) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

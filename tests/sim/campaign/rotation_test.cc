@@ -1,14 +1,14 @@
 #include "sim/lib/campaign/rotation.h"
 
 #include <gtest/gtest.h>
+#include <paxsim/campaign.h>
 
 #include <set>
 #include <vector>
 
-#include "sim/lib/campaign/campaign_shard.h"
 #include "sim/store/run/subject/store_case.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 sim::NamedCase WithWeight(uint32_t weight) {
@@ -64,4 +64,4 @@ TEST(Rotation, EachShardGivesTheWeightedScenarioItsShare) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

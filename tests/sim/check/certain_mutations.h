@@ -3,13 +3,15 @@
 #ifndef PAXOSSTORE_TESTS_SIM_CHECK_CERTAIN_MUTATIONS_H_
 #define PAXOSSTORE_TESTS_SIM_CHECK_CERTAIN_MUTATIONS_H_
 
+#include <paxsim/register_history.h>
+#include <paxsim/sim_random.h>
+
 #include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/check/register_history.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -1,15 +1,15 @@
 #include "sim/lib/check/chain_monitor.h"
 
 #include <gtest/gtest.h>
+#include <paxsim/sim_random.h>
 
 #include <map>
 
 #include "sim/lib/check/drawing.h"
 #include "sim/lib/check/register_check.h"
 #include "sim/lib/check/register_steps.h"
-#include "sim/lib/kernel/sim_random.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 struct Made {
@@ -218,4 +218,4 @@ TEST(ChainMonitor, LeavesAppendsBesideCompareAndSetToTheSearch) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,14 +2,14 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/evidence.h>
 
 #include <algorithm>
 #include <sstream>
 
 #include "sim/lib/check/columns.h"
-#include "sim/lib/check/shown_text.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 std::string Draw(std::vector<Bar> bars) { return DrawTimeLine(Evidence{"", "", std::move(bars)}); }
@@ -103,4 +103,4 @@ TEST(Columns, TightOnesKeepWhatEndedBeforeWhatBegan) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

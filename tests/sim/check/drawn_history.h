@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_TESTS_SIM_CHECK_DRAWN_HISTORY_H_
 #define PAXOSSTORE_TESTS_SIM_CHECK_DRAWN_HISTORY_H_
 
+#include <paxsim/register_history.h>
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "sim/lib/check/register_history.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

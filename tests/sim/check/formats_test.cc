@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 std::string Describe(const RegisterHistories& histories) {
@@ -137,4 +137,4 @@ TEST(MapFormats, ManyTagsDoNotFillTheStack) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_TESTS_SIM_CHECK_OPINIONS_H_
 #define PAXOSSTORE_TESTS_SIM_CHECK_OPINIONS_H_
 
+#include <paxsim/search.h>
+
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "sim/lib/check/register_check.h"
-#include "sim/lib/check/search.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -3,9 +3,11 @@
 #ifndef PAXOSSTORE_TESTS_SIM_CHECK_PERMUTATION_ORACLE_H_
 #define PAXOSSTORE_TESTS_SIM_CHECK_PERMUTATION_ORACLE_H_
 
+#include <paxsim/register_history.h>
+
 #include <vector>
 
-#include "sim/lib/check/register_history.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

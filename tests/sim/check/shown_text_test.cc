@@ -1,9 +1,8 @@
-#include "sim/lib/check/shown_text.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/evidence.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using testing::ElementsAre;
@@ -53,4 +52,4 @@ TEST(ShownText, OfALongTextBothEndsStay) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,9 +1,10 @@
 // Each storage fault of the simulated disk by itself: what it does to bytes that had been answered
 // for, and that it is counted.
+#include <paxsim/sim_disk.h>
+
 #include <string>
 #include <vector>
 
-#include "sim/lib/disk/sim_disk.h"
 #include "tests/sim/disk/sim_disk_machine.h"
 
 namespace paxosstore::sim {

@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_TESTS_SIM_DISK_SIM_DISK_MACHINE_H_
 #define PAXOSSTORE_TESTS_SIM_DISK_SIM_DISK_MACHINE_H_
 
+#include <paxsim/sim_disk.h>
+
 #include <functional>
 #include <memory>
 #include <set>
@@ -10,7 +12,7 @@
 #include <vector>
 
 #include "gtest/gtest.h"
-#include "sim/lib/disk/sim_disk.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -1,4 +1,4 @@
-#include "sim/lib/disk/sim_disk_remains.h"
+#include <paxsim/disk_faults.h>
 
 #include <string>
 

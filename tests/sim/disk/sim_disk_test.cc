@@ -1,6 +1,6 @@
 // The simulated disk beside crashes: its lives, what it reports as durable, and its faults. What
 // every disk promises is asked in tests/conformance.
-#include "sim/lib/disk/sim_disk.h"
+#include <paxsim/sim_disk.h>
 
 #include <string>
 #include <vector>

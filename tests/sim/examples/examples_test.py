@@ -60,7 +60,7 @@ class Library(unittest.TestCase):
     def test_the_store_includes_only_installed_headers_of_the_library(self):
         """The folders that are left out belong to the store, or to the commands `calibrate` and `check`, which run no simulation."""
         for path in glob.glob("sim/store/**/*.[ch]*", recursive=True) + glob.glob("tools/paxsim/*.[ch]*"):
-            for included in re.findall(r'#include "((?:sim/(?!store|lib/check/formats)|tools/paxsim_commands).*)"', read(path)):
+            for included in re.findall(r'#include "((?:sim/(?!store|lib/check/formats)|sim/lib/commands).*)"', read(path)):
                 self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/tree/{included}"), f"{path} includes {included}")
 
     def test_the_library_contains_nothing_of_the_store(self):

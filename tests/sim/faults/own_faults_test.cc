@@ -1,16 +1,16 @@
 // Tests the kinds of faults, the milestones and the families that a program defines.
 #include <gtest/gtest.h>
+#include <paxsim/injector.h>
+#include <paxsim/planner.h>
 
 #include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "sim/lib/faults/injector.h"
-#include "sim/lib/faults/planner.h"
 #include "tests/sim/machines/ticker.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr FaultKind kDropCache("drop cache");
@@ -105,4 +105,4 @@ TEST(Swarm, EachFamilyIsOffOrAtAHalfToFourTimesItsRate) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

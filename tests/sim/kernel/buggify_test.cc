@@ -1,11 +1,10 @@
-#include "sim/lib/kernel/buggify.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/buggify.h>
 
 #include <algorithm>
 #include <vector>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr BuggifyPoint kUnlistedPoint("Unlisted");
@@ -55,4 +54,4 @@ TEST_F(BuggifyTest, AnInactivePointNeverFires) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

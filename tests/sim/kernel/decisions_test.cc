@@ -1,12 +1,10 @@
-#include "sim/lib/kernel/decisions.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/decisions.h>
+#include <paxsim/sim_network.h>
 
 #include <set>
 
-#include "sim/lib/network/sim_network.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr Ratio kHalf{1, 2};
@@ -136,8 +134,8 @@ std::vector<Instant> Arrivals(int extra) {
   link.loss = {1, 3};
   network.SetAllLinks(link);
   const ActorId one = queue.AddActor("one"), two = queue.AddActor("two");
-  const auto from = network.Attach(NodeId(1), ShardId(0), one);
-  const auto to = network.Attach(NodeId(2), ShardId(0), two);
+  const auto from = network.Attach(NodeId(1), ShardNumber(0), one);
+  const auto to = network.Attach(NodeId(2), ShardNumber(0), two);
   std::vector<Instant> arrivals;
   to->SetHandler([&](NodeId, Frame) {
     if (queue.now() > Instant{} + Microseconds(2500)) arrivals.push_back(queue.now());
@@ -162,4 +160,4 @@ TEST(Decisions, OneFrameMoreMovesNoFateOfAnother) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,12 +1,12 @@
-#include "sim/lib/kernel/determinism_hash.h"
+#include <paxsim/determinism_hash.h>
+#include <paxsim/sim_random.h>
 
 #include <set>
 
 #include "gtest/gtest.h"
 #include "rapidcheck/gtest.h"
-#include "sim/lib/kernel/sim_random.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr ActorId kA{1};
@@ -154,4 +154,4 @@ TEST(RandomStreamTest, ChancesAndRangesComeOutAsAsked) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,5 +1,6 @@
 // The queue, and the clock and executor over it.
-#include "sim/lib/kernel/event_queue.h"
+#include <paxsim/event_queue.h>
+#include <paxsim/sim_executor.h>
 
 #include <algorithm>
 #include <memory>
@@ -7,10 +8,8 @@
 
 #include "gtest/gtest.h"
 #include "rapidcheck/gtest.h"
-#include "sim/lib/kernel/sim_clock.h"
-#include "sim/lib/kernel/sim_executor.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 class EventQueueTest : public testing::Test {
@@ -280,4 +279,4 @@ RC_GTEST_PROP(SimClockProperty, ATimersVirtualTimeIsTheFirstAtWhichTheClockShows
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,8 +1,7 @@
-#include "sim/lib/kernel/judge.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/judge.h>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 TEST(Judge, ContinuesPastKnownViolationsAndKeepsTheFirstOfEachSort) {
@@ -28,4 +27,4 @@ TEST(Judge, ContinuesPastKnownViolationsAndKeepsTheFirstOfEachSort) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,1 +1,1 @@
-paxosstore_test(sim_machines_test SOURCES simulation_test.cc LIBRARIES sim_machines LABELS unit)
+paxosstore_test(sim_machines_test SOURCES simulation_test.cc LIBRARIES paxsim_machines LABELS unit)

@@ -1,13 +1,12 @@
-#include "sim/lib/machines/simulation.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/simulation.h>
 
 #include <vector>
 
 #include "tests/sim/machines/ticker.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 using testing::ElementsAre;
@@ -113,4 +112,4 @@ TEST(Simulation, AClientMachineIsOutsideTheCluster) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

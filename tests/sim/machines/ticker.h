@@ -2,12 +2,12 @@
 #ifndef PAXOSSTORE_TESTS_SIM_MACHINES_TICKER_H_
 #define PAXOSSTORE_TESTS_SIM_MACHINES_TICKER_H_
 
+#include <paxsim/simulation.h>
+
 #include <deque>
 #include <vector>
 
-#include "sim/lib/machines/simulation.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 
 inline constexpr Milestone kTicks("ticks");
 
@@ -57,6 +57,6 @@ class Tickers : public Simulation {
   std::deque<Ticker> tickers_;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_TESTS_SIM_MACHINES_TICKER_H_

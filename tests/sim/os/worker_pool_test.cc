@@ -1,6 +1,5 @@
-#include "sim/lib/os/worker_pool.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/os.h>
 #include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -9,7 +8,7 @@
 #include <cstdlib>
 #include <map>
 
-namespace paxosstore::paxsim {
+namespace paxsim {
 namespace {
 
 struct Collected {
@@ -87,4 +86,4 @@ TEST(WorkerPool, NoTasksIsNoTrouble) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxsim

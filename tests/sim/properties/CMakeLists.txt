@@ -6,5 +6,5 @@ add_custom_command(OUTPUT "${examples}" DEPENDS "${guide}" extract_examples.cmak
 set_source_files_properties("${examples}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 paxosstore_test(sim_rapidcheck_test
   SOURCES generators_test.cc properties_test.cc "${examples}"
-  LIBRARIES sim_properties LABELS property)
+  LIBRARIES paxsim_properties LABELS property)
 set_tests_properties(sim_rapidcheck_test PROPERTIES ENVIRONMENT "RC_PARAMS=seed=1")

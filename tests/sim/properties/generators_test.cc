@@ -1,14 +1,13 @@
-#include "sim/lib/properties/generators.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/generators.h>
 
 #include <algorithm>
 #include <set>
 #include <stdexcept>
 #include <string>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // Returns the smallest value that `generator` shrinks to while `fails` holds.
@@ -76,4 +75,4 @@ TEST(Generators, AnImpossibleSpaceIsAnError) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -1,12 +1,11 @@
-#include "sim/lib/shrink/minimise.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/minimise.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
 #include <set>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 TEST(Minimise, OfNothingNothingIsLeft) {
@@ -66,4 +65,4 @@ RC_GTEST_PROP(MinimiseProperty, NothingThatIsLeftCanGoAlone, ()) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

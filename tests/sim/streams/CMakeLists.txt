@@ -1,3 +1,3 @@
 paxosstore_test(sim_streams_test
   SOURCES ordered_links_test.cc stream_faults_test.cc stream_stack_test.cc
-  LIBRARIES sim_streams LABELS unit)
+  LIBRARIES paxsim_streams LABELS unit)

@@ -1,14 +1,13 @@
 // Tests NetworkModel::set_ordered.
 #include <gtest/gtest.h>
+#include <paxsim/simulation.h>
 
 #include <algorithm>
 #include <functional>
 #include <memory>
 #include <vector>
 
-#include "sim/lib/machines/simulation.h"
-
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 struct NumberedPayload : Payload {
@@ -33,8 +32,8 @@ std::vector<int> NumbersThatArrive(uint64_t seed, bool ordered, bool lossy) {
   network.set_ordered(ordered);
   const NodeId from = simulation.AddNode(), to = simulation.AddNode();
   const ActorId sender = queue.AddActor("sender"), receiver = queue.AddActor("receiver");
-  const auto out = network.Attach(from, ShardId(0), sender);
-  const auto in = network.Attach(to, ShardId(0), receiver);
+  const auto out = network.Attach(from, ShardNumber(0), sender);
+  const auto in = network.Attach(to, ShardNumber(0), receiver);
   std::vector<int> numbers;
   in->SetHandler([&](NodeId, Frame frame) {
     EXPECT_FALSE(queue.paused(receiver));
@@ -84,4 +83,4 @@ TEST(OrderedLinksTest, OrderingLosesNothing) {
 }
 
 }  // namespace
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "sim/lib/streams/stream_stack.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -1,1 +1,1 @@
-paxosstore_test(sim_system_test SOURCES computer_test.cc files_test.cc LIBRARIES sim_system LABELS unit)
+paxosstore_test(sim_system_test SOURCES computer_test.cc files_test.cc LIBRARIES paxsim_system LABELS unit)

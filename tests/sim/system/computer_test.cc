@@ -1,6 +1,7 @@
-#include "sim/lib/system/computer.h"
-
 #include <gtest/gtest.h>
+#include <paxsim/check_guard.h>
+#include <paxsim/computer.h>
+#include <paxsim/process.h>
 
 #include <array>
 #include <memory>
@@ -9,14 +10,13 @@
 #include <vector>
 
 #include "absl/cleanup/cleanup.h"
-#include "sim/lib/kernel/check_guard.h"
-#include "sim/lib/process/blocking_streams.h"
+#include "core/base/check.h"
 #include "tests/sim/system/two_computers.h"
 
 namespace paxosstore::sim {
 namespace {
 
-using ::paxsim::kForever;
+using paxsim::kForever;
 using Words = std::vector<std::string>;
 
 // Echoes a stream. Only its own completions keep it alive.
@@ -132,8 +132,8 @@ TEST(ComputerTest, PowerCutFreesEverythingAndReportsNothing) {
   const auto before = run.token.use_count();
   absl::Status read;
   run.Start(run.client, [&](System&) {
-    const std::unique_ptr<Stream> stream = ::paxsim::Connect(run.server.id(), 7).value();
-    read = ::paxsim::Read(*stream, 1, Seconds(5)).status();
+    const std::unique_ptr<Stream> stream = paxsim::Connect(run.server.id(), 7).value();
+    read = paxsim::Read(*stream, 1, Seconds(5)).status();
     return 0;
   });
   run.Settle();
@@ -175,7 +175,7 @@ TEST(ComputerTest, PlainProcessWaitsAndIsUnwound) {
   Simulation simulation(1, {}, {});
   Words steps;
   bool ready = false;
-  ::paxsim::Process process(&simulation, simulation.AddNode(), "n1", [&] {
+  paxsim::Process process(&simulation, simulation.AddNode(), "n1", [&] {
     const absl::Cleanup last = [&] { steps.push_back("unwound"); };
     process.WaitUntil([&] { return ready; });
     steps.push_back("ready");

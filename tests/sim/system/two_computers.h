@@ -2,12 +2,14 @@
 #ifndef PAXOSSTORE_TESTS_SIM_SYSTEM_TWO_COMPUTERS_H_
 #define PAXOSSTORE_TESTS_SIM_SYSTEM_TWO_COMPUTERS_H_
 
+#include <paxsim/computer.h>
+
 #include <functional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "sim/lib/system/computer.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

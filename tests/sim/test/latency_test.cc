@@ -1,8 +1,8 @@
 // Latency bounds: their arithmetic, and how a test states them.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/performance.h>
 
-#include "sim/lib/run/latency_bound.h"
 #include "sim/lib/shrink/shrink.h"
 #include "tests/sim/test/support.h"
 

@@ -1,10 +1,10 @@
 // The phases of a run, its event budget, and systems that bring their own machines and clients.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/computer.h>
 
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
-#include "sim/lib/system/computer.h"
 #include "tests/sim/machines/ticker.h"
 #include "tests/sim/test/support.h"
 

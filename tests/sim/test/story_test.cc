@@ -1,9 +1,9 @@
 #include <gmock/gmock.h>
+#include <paxsim/story_text.h>
 
 #include "absl/strings/str_join.h"
 #include "core/base/decision.h"
 #include "sim/lib/trace/causes.h"
-#include "sim/lib/trace/story_text.h"
 #include "tests/sim/test/support.h"
 
 namespace paxsim {
@@ -23,7 +23,7 @@ Trace RecordedRun(SimBody body) {
 }
 
 std::string JoinedStory(const Trace& trace, size_t lines_max = 80) {
-  return absl::StrJoin(paxosstore::sim::StoryText(trace, lines_max), "\n");
+  return absl::StrJoin(StoryText(trace, lines_max), "\n");
 }
 
 // Node 1 sends a message on a timer, which makes node 2 fail. Node 3 has no part in it.
@@ -51,9 +51,9 @@ TEST(CausalStory, EachEventKnowsItsCause) {
   const Trace trace = RecordedRun(RelayedFailure);
   ASSERT_EQ(trace.decisions.size(), 6u);
   const auto event = [&trace](size_t decision) { return trace.decisions[decision].at.event; };
-  EXPECT_THAT(paxosstore::sim::CauseChain(trace, trace.end.event, 9),
+  EXPECT_THAT(CauseChain(trace, trace.end.event, 9),
               testing::ElementsAre(trace.end.event, event(4), event(3), event(0)));
-  EXPECT_THAT(paxosstore::sim::NodeActivityText(trace, n1),
+  EXPECT_THAT(NodeActivityText(trace, n1),
               HasSubstr("timers\n    due at 5.000000s, set at 0.000000s e1\n"));
 }
 

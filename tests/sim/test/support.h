@@ -2,10 +2,10 @@
 #ifndef PAXOSSTORE_TESTS_SIM_TEST_SUPPORT_H_
 #define PAXOSSTORE_TESTS_SIM_TEST_SUPPORT_H_
 
+#include <paxsim/test_case.h>
+
 #include <mutex>
 #include <string>
-
-#include "sim/lib/test/test_case.h"
 
 namespace paxsim {
 

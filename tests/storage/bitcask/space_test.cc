@@ -1,12 +1,12 @@
 // The disk space of a Bitcask engine stays in proportion to what is live, whatever is written.
 #include <gtest/gtest.h>
+#include <paxsim/sim_random.h>
 
 #include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "sim/lib/kernel/sim_random.h"
 #include "tests/conformance/engine/bitcask_fixture.h"
 #include "tests/conformance/engine/engine_machine.h"
 

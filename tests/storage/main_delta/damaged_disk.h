@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_TESTS_STORAGE_MAIN_DELTA_DAMAGED_DISK_H_
 #define PAXOSSTORE_TESTS_STORAGE_MAIN_DELTA_DAMAGED_DISK_H_
 
+#include <paxsim/sim_executor.h>
+
 #include <map>
 #include <memory>
 #include <string>
@@ -9,7 +11,7 @@
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/probe/image_disk.h"
 #include "storage/main_delta/main_delta_engine.h"
 

@@ -8,7 +8,7 @@ expect ShrinkingEndsInTime 0 'not finished' "${shrink[@]}" --time 0s
 expect ABadTimeIsRefused 2 '--time: ' shrink "$file" --time soon
 # gdb delivers the signal at a fixed place. LeakSanitizer cannot run under a debugger, and would change the exit code.
 rm "$file"
-ASAN_OPTIONS=detect_leaks=0 gdb -batch -ex 'tbreak paxosstore::sim::Minimise' -ex run -ex 'signal SIGINT' -ex 'quit $_exitcode' \
+ASAN_OPTIONS=detect_leaks=0 gdb -batch -ex 'tbreak paxsim::Minimise' -ex run -ex 'signal SIGINT' -ex 'quit $_exitcode' \
   --args "${paxsim}_planted" "${shrink[@]}" >"$work/output" 2>&1
 [ $? = 130 ] && grep -q 'not finished' "$work/output"
 report CtrlCEndsShrinking $? "no exit code 130"
@@ -43,7 +43,7 @@ expect AnEventAfterTheEndIsRefused 2 "ends after event $event" "${debug[@]}" --e
 "$2" -std=c++20 -g -I. -x c++ -o "$work/values" - <<'END'
 #include "core/paxos/ballot.h"
 #include "core/paxos/value.h"
-#include "core/runtime/time.h"
+#include "sim/include/paxsim/runtime/time.h"
 using namespace paxosstore;
 struct {
   NodeId node{2};
@@ -53,7 +53,7 @@ struct {
 } all;
 int main() {}
 END
-gdb -batch -x tools/paxsim_commands/gdb_printers.py -ex start -ex 'print all' "$work/values" >"$work/output" 2>&1
+gdb -batch -x sim/lib/commands/gdb_printers.py -ex start -ex 'print all' "$work/values" >"$work/output" 2>&1
 grep -qF "{node = n2, none = -, ordinary = 3.2, unanimous = u4/0/5.2, at = 0.001500s, null = no value, value = value 2/1/7, 3 bytes: 'abc'}" "$work/output"
 report GdbPrintsBallotsValuesAndIds $? "other values"
 exit $failed

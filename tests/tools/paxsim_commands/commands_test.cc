@@ -1,6 +1,7 @@
 // Shrinking, campaigns and the commands, on a program that is not the store.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/commands.h>
 
 #include <cstdlib>
 #include <filesystem>
@@ -9,9 +10,8 @@
 
 #include "sim/lib/shrink/shrink.h"
 #include "tests/tools/paxsim_commands/toy_subject.h"
-#include "tools/paxsim_commands/main.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 using testing::AllOf;
@@ -117,4 +117,4 @@ TEST_F(CommandsTest, MergeNeedsOnlyTheResultsOfTheShards) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -2,6 +2,9 @@
 #ifndef PAXOSSTORE_TESTS_TOOLS_PAXSIM_COMMANDS_TOY_SUBJECT_H_
 #define PAXOSSTORE_TESTS_TOOLS_PAXSIM_COMMANDS_TOY_SUBJECT_H_
 
+#include <paxsim/case.h>
+#include <paxsim/minimise.h>
+
 #include <algorithm>
 #include <memory>
 #include <sstream>
@@ -9,10 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/lib/run/subject.h"
-#include "sim/lib/shrink/minimise.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 inline constexpr sim::FaultKind kFlood("flood");
 
@@ -104,6 +106,6 @@ class ToySubject final : public sim::Subject {
   mutable std::vector<sim::FailureCase> written_;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_TESTS_TOOLS_PAXSIM_COMMANDS_TOY_SUBJECT_H_

@@ -1,12 +1,13 @@
 #include "tools/bench/checker/generator.h"
 
+#include <paxsim/sim_random.h>
+
 #include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/lib/kernel/sim_random.h"
 
 namespace paxosstore::bench {
 namespace {

@@ -4,9 +4,11 @@
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_GENERATOR_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_GENERATOR_H_
 
+#include <paxsim/register_history.h>
+
 #include <cstdint>
 
-#include "sim/lib/check/register_history.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::bench {
 

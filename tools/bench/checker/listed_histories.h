@@ -4,11 +4,13 @@
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
 
+#include <paxsim/register_history.h>
+
 #include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/check/register_history.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::bench {
 

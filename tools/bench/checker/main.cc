@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
+#include "core/runtime/console.h"
 #include "nlohmann/json.hpp"
 #include "tools/bench/checker/measure.h"
 #include "tools/bench/checker/rows.h"
 #include "tools/bench/checker/write_history.h"
-#include "tools/command_line/command_line.h"
 
 namespace paxosstore::bench {
 namespace {

@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_MEASURE_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_MEASURE_H_
 
+#include <paxsim/register_history.h>
+
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -10,7 +12,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
 #include "nlohmann/json.hpp"
-#include "sim/lib/check/register_history.h"
+#include "sim/store/library.h"
 #include "tools/bench/checker/isolated.h"
 
 namespace paxosstore::bench {

@@ -2,10 +2,12 @@
 #ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_WRITE_HISTORY_H_
 #define PAXOSSTORE_TOOLS_BENCH_CHECKER_WRITE_HISTORY_H_
 
+#include <paxsim/register_history.h>
+
 #include <string>
 
 #include "absl/status/status.h"
-#include "sim/lib/check/register_history.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::bench {
 

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
+#include "core/runtime/console.h"
 #include "tools/bench/disk/raw_sync.h"
 #include "tools/bench/disk/restart.h"
 #include "tools/bench/disk/store_writes.h"
-#include "tools/command_line/command_line.h"
 
 namespace paxosstore::bench {
 namespace {

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
+#include "core/runtime/console.h"
 #include "tools/bench/engines/measure.h"
-#include "tools/command_line/command_line.h"
 
 namespace paxosstore::bench {
 namespace {

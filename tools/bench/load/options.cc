@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "tools/command_line/command_line.h"
+#include "core/runtime/console.h"
 
 namespace paxosstore::bench {
 namespace {

@@ -3,7 +3,7 @@
 #include "absl/status/status.h"
 #include "core/base/status_macros.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr size_t kDepthMax = 64;
@@ -177,4 +177,4 @@ std::string Edn::ToString() const {
   return (kind == Kind::kMap ? "{" : "[") + list + (kind == Kind::kMap ? "}" : "]");
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

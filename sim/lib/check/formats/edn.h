@@ -9,7 +9,7 @@
 
 #include "absl/status/statusor.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct Edn {
   enum class Kind { kNil, kAtom, kKeyword, kString, kVector, kMap };
@@ -37,6 +37,6 @@ absl::StatusOr<Edn> ReadEdn(std::string_view text, size_t* offset);
 // `text`.
 bool SkipToEdn(std::string_view text, size_t* offset);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_FORMATS_EDN_H_

@@ -6,7 +6,7 @@
 #include "sim/lib/check/formats/history_builder.h"
 #include "sim/lib/check/formats/position.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 constexpr std::string_view kTimedOut = ":timed-out";
@@ -137,4 +137,4 @@ absl::StatusOr<RegisterHistories> ParseEtcd(std::string_view text, const std::st
   return EtcdReader(text, file).Run();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

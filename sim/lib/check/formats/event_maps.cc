@@ -3,7 +3,7 @@
 #include "core/base/status_macros.h"
 #include "sim/lib/check/formats/position.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 absl::Status Visit(const Edn& value, std::string_view text, const std::string& file,
@@ -45,4 +45,4 @@ absl::Status ForEachMap(std::string_view text, const std::string& file,
   return absl::OkStatus();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -9,7 +9,7 @@
 #include "absl/status/status.h"
 #include "sim/lib/check/formats/edn.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 struct MapEvent {
   const Edn* whole = nullptr;
@@ -24,6 +24,6 @@ struct MapEvent {
 absl::Status ForEachMap(std::string_view text, const std::string& file,
                         absl::FunctionRef<absl::Status(const MapEvent&)> visit);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_FORMATS_EVENT_MAPS_H_

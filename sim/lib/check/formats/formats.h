@@ -3,13 +3,14 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_FORMATS_FORMATS_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_FORMATS_FORMATS_H_
 
+#include <paxsim/register_history.h>
+
 #include <string>
 #include <string_view>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/check/register_history.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Parses the log of a Jepsen test of etcd: one register with read, write and compare-and-set, one
 // event per line: "INFO jepsen.util - PROCESS :invoke|:ok|:fail|:info :read|:write|:cas ARGUMENT".
@@ -26,6 +27,6 @@ absl::StatusOr<RegisterHistories> ParseKv(std::string_view text, const std::stri
 // happen. Processes without a number (:nemesis) are not clients.
 absl::StatusOr<RegisterHistories> ParseJepsen(std::string_view text, const std::string& file);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_FORMATS_FORMATS_H_

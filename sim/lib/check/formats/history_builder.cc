@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 // A forgotten operation has this Span::start until it is erased from the finished history.
@@ -55,4 +55,4 @@ RegisterHistories HistoryBuilder::Finish() && {
   return std::move(histories_);
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

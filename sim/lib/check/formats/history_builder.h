@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_SIM_LIB_CHECK_FORMATS_HISTORY_BUILDER_H_
 #define PAXOSSTORE_SIM_LIB_CHECK_FORMATS_HISTORY_BUILDER_H_
 
+#include <paxsim/register_history.h>
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,9 +11,8 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/status/statusor.h"
-#include "sim/lib/check/register_history.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns the operation that has this name in Jepsen histories, including those of etcd.
 inline std::optional<RegisterVerb> FindJepsenVerb(std::string_view name) {
@@ -60,6 +61,6 @@ class HistoryBuilder {
   uint64_t events_ = 0;
 };
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_FORMATS_HISTORY_BUILDER_H_

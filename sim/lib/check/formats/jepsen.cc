@@ -9,7 +9,7 @@
 #include "sim/lib/check/formats/history_builder.h"
 #include "sim/lib/check/formats/position.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 bool IsNumber(const Edn& value) {
@@ -122,4 +122,4 @@ absl::StatusOr<RegisterHistories> ParseJepsen(std::string_view text, const std::
   return JepsenReader(text, file).Run();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

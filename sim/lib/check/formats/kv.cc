@@ -6,7 +6,7 @@
 #include "sim/lib/check/formats/history_builder.h"
 #include "sim/lib/check/formats/position.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 namespace {
 
 class KvReader {
@@ -92,4 +92,4 @@ absl::StatusOr<RegisterHistories> ParseKv(std::string_view text, const std::stri
   return KvReader(text, file).Run();
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 absl::Status ErrorAt(const std::string& file, std::string_view text, size_t offset,
                      std::string_view what) {
@@ -15,4 +15,4 @@ absl::Status ErrorAt(const std::string& file, std::string_view text, size_t offs
                                     std::string(what));
 }
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim

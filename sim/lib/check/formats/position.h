@@ -8,13 +8,13 @@
 
 #include "absl/status/status.h"
 
-namespace paxosstore::sim {
+namespace paxsim {
 
 // Returns an error with the message "FILE:LINE:COLUMN: what" for the byte `offset` of `text`. Lines
 // and columns start at 1.
 absl::Status ErrorAt(const std::string& file, std::string_view text, size_t offset,
                      std::string_view what);
 
-}  // namespace paxosstore::sim
+}  // namespace paxsim
 
 #endif  // PAXOSSTORE_SIM_LIB_CHECK_FORMATS_POSITION_H_

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "core/runtime/event_loop.h"
+#include "core/runtime/system.h"
 #include "net/resp/reply_parser.h"
 #include "sim/store/clients/cluster_facts.h"
 #include "sim/store/clients/oracle_names.h"

@@ -2,10 +2,12 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CLIENT_CUTS_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CLIENT_CUTS_H_
 
+#include <paxsim/fault.h>
+
 #include <cstdint>
 #include <map>
 
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

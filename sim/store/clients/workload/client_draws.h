@@ -3,11 +3,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CLIENT_DRAWS_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_CLIENT_DRAWS_H_
 
+#include <paxsim/decisions.h>
+
 #include <cstdint>
 
 #include "core/base/ids.h"
-#include "sim/lib/kernel/decisions.h"
 #include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_COMMAND_MAKER_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_COMMAND_MAKER_H_
 
+#include <paxsim/sim_random.h>
+
 #include <array>
 #include <cstdint>
 #include <set>
@@ -12,9 +14,9 @@
 
 #include "core/model/command.h"
 #include "core/model/object_state.h"
-#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -1,5 +1,7 @@
 #include "sim/store/clients/workload/lua_clients.h"
 
+#include <paxsim/judge.h>
+
 #include <algorithm>
 #include <utility>
 #include <variant>
@@ -10,7 +12,6 @@
 #include "core/model/command_table.h"
 #include "core/model/script/lua_state.h"
 #include "core/model/script/lua_values.h"
-#include "sim/lib/run/stated_oracles.h"
 #include "sim/store/clients/workload/command_maker.h"
 
 namespace paxosstore::sim {

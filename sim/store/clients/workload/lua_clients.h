@@ -5,14 +5,16 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_LUA_CLIENTS_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_LUA_CLIENTS_H_
 
+#include <paxsim/judge.h>
+
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 
-#include "sim/lib/kernel/judge.h"
 #include "sim/store/clients/workload/workload_spec.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/oracles/promise.h"
 

@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_WORKLOAD_SPEC_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_WORKLOAD_SPEC_H_
 
+#include <paxsim/sim_random.h>
+
 #include <array>
 #include <cstdint>
 #include <string>
@@ -10,9 +12,9 @@
 
 #include "core/model/command.h"
 #include "core/model/object_state.h"
-#include "core/runtime/time.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/clients/workload/commands/sizes.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 
@@ -91,7 +93,7 @@ constexpr bool HasCommands(OperationKind kind) {
 
 // One client operation, fixed in advance by a script or a plan. It starts at `at`, or when the
 // client's previous operation has ended, if that is later. `number` keys the random choices about
-// it (sim/lib/kernel/decisions.h), and must be greater than that of the client's previous
+// it (paxsim/decisions.h), and must be greater than that of the client's previous
 // operation.
 struct ScriptedOperation {
   uint32_t client = 1;

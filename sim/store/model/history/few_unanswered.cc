@@ -1,8 +1,9 @@
 #include "sim/store/model/history/few_unanswered.h"
 
+#include <paxsim/search.h>
+
 #include <algorithm>
 
-#include "sim/lib/check/search.h"
 #include "sim/store/model/history/sequential.h"
 #include "sim/store/model/history/state_table.h"
 

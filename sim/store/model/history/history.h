@@ -16,7 +16,7 @@
 #include "core/base/ids.h"
 #include "core/model/command.h"
 #include "core/model/reply.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/model/reference/time_bounds.h"
 
 namespace paxosstore::sim {

@@ -1,12 +1,13 @@
 #include "sim/store/model/history/linearizability.h"
 
+#include <paxsim/evidence.h>
+#include <paxsim/judge.h>
+#include <paxsim/search.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "core/base/planted_bug.h"
-#include "sim/lib/check/search.h"
-#include "sim/lib/check/wrong_part.h"
-#include "sim/lib/kernel/judge.h"
 #include "sim/store/model/history/few_unanswered.h"
 #include "sim/store/model/history/narrowed_history.h"
 #include "sim/store/model/history/sequential.h"

@@ -4,14 +4,16 @@
 #ifndef PAXOSSTORE_SIM_STORE_MODEL_HISTORY_LINEARIZABILITY_H_
 #define PAXOSSTORE_SIM_STORE_MODEL_HISTORY_LINEARIZABILITY_H_
 
+#include <paxsim/evidence.h>
+#include <paxsim/search.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "sim/lib/check/evidence.h"
-#include "sim/lib/check/search.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 
 namespace paxosstore::sim {

@@ -4,13 +4,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_MODEL_HISTORY_STATE_TABLE_H_
 #define PAXOSSTORE_SIM_STORE_MODEL_HISTORY_STATE_TABLE_H_
 
+#include <paxsim/steps.h>
+
 #include <cstdint>
 #include <map>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "sim/lib/check/legal_answers.h"
-#include "sim/lib/check/steps.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/model/reference/reference.h"
 

@@ -1,4 +1,4 @@
 paxosstore_library(sim_store_mistakes
   SOURCES lost_data.cc machine_files.cc mistake.cc mistakes.cc second_processes.cc
     wrong_addresses.cc wrong_certificate.cc wrong_declarations.cc wrong_files.cc
-  LINK sim_faults sim_store_nodes sim_store_operator)
+  LINK paxsim_faults sim_store_nodes sim_store_operator)

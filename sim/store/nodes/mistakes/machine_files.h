@@ -2,12 +2,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_MISTAKES_MACHINE_FILES_H_
 #define PAXOSSTORE_SIM_STORE_NODES_MISTAKES_MACHINE_FILES_H_
 
+#include <paxsim/computer.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
 
 #include "core/base/ids.h"
-#include "sim/lib/system/computer.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

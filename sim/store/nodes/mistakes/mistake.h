@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_MISTAKES_MISTAKE_H_
 #define PAXOSSTORE_SIM_STORE_NODES_MISTAKES_MISTAKE_H_
 
+#include <paxsim/fault.h>
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -11,7 +13,7 @@
 
 #include "absl/functional/function_ref.h"
 #include "core/model/reply.h"
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/nodes/mistakes/machine_files.h"
 #include "sim/store/nodes/operator/operator_desk.h"
 #include "sim/store/oracles/promise.h"

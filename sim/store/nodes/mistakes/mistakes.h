@@ -3,11 +3,13 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_MISTAKES_MISTAKES_H_
 #define PAXOSSTORE_SIM_STORE_NODES_MISTAKES_MISTAKES_H_
 
+#include <paxsim/fault.h>
+
 #include <optional>
 #include <span>
 #include <string_view>
 
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/nodes/operator/operator_desk.h"
 
 namespace paxosstore::sim {

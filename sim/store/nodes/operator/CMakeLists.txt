@@ -2,4 +2,4 @@ paxosstore_library(sim_store_operator
   SOURCES backups.cc cluster_changes.cc data_folders.cc full_disk.cc key_batch.cc key_space.cc machine_setup.cc
     node_requests.cc operator_desk.cc passwords.cc procedure_steps.cc procedures.cc readiness_probes.cc restarts.cc slot_holders.cc
     tls_changes.cc
-  LINK core_streams net_resp net_tls_stream sim_faults sim_store_nodes)
+  LINK paxsim_endpoints net_resp net_tls_stream paxsim_faults sim_store_nodes)

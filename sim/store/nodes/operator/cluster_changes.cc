@@ -79,7 +79,7 @@ void RunTogether(OperatorDesk& desk, OperatorDesk::Invocation first,
   });
   desk.Run(first);
   // A fiber that is blocked in the thread's destructor could not be unwound.
-  desk.WaitUntil([&has_ended] { return has_ended; }, ::paxsim::kForever);
+  desk.WaitUntil([&has_ended] { return has_ended; }, paxsim::kForever);
 }
 
 // Half of the time, runs the command in a way that may leave its work unfinished, and returns true.

@@ -1,10 +1,11 @@
 #include "sim/store/nodes/operator/full_disk.h"
 
+#include <paxsim/disk_faults.h>
+
 #include <algorithm>
 #include <span>
 #include <string>
 
-#include "sim/lib/machines/disk_faults.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 

@@ -125,8 +125,7 @@ void StopNode(OperatorDesk& desk, NodeId node) {
     starts = computer.starts();
     if (computer.busy()) desk.cluster().Terminate(node);
   });
-  desk.WaitUntil([&] { return !computer.busy() || computer.starts() != starts; },
-                 ::paxsim::kForever);
+  desk.WaitUntil([&] { return !computer.busy() || computer.starts() != starts; }, paxsim::kForever);
 }
 
 void StartNode(OperatorDesk& desk, NodeId node) {

@@ -212,7 +212,7 @@ void Procedures::BeginNamed(const Fault& fault) {
 
 void Procedures::RunFinal() {
   desk_->Begin("the final procedures", /*exclusive=*/true, [&desk = *desk_, work = final_] {
-    desk.WaitUntil([&] { return work->unfinished == 0; }, ::paxsim::kForever);
+    desk.WaitUntil([&] { return work->unfinished == 0; }, paxsim::kForever);
     // Some runs also back up all that their clients and procedures have left. That backup is
     // restored first, because older ones bring deleted keys back.
     if (!work->backups.empty() ||

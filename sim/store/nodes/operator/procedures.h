@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_NODES_OPERATOR_PROCEDURES_H_
 #define PAXOSSTORE_SIM_STORE_NODES_OPERATOR_PROCEDURES_H_
 
+#include <paxsim/fault.h>
+
 #include <deque>
 #include <memory>
 #include <span>
 #include <string_view>
 
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/nodes/operator/operator_desk.h"
 
 namespace paxosstore::sim {

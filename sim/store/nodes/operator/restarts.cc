@@ -45,7 +45,7 @@ void RestartDuringWrite(OperatorDesk& desk, NodeId node, absl::FunctionRef<void(
   desk.Sleep(desk.Draw("operator's stop during a write").Between(latency / 4, latency));
   restart();
   // A fiber that is blocked in the thread's destructor could not be unwound.
-  desk.WaitUntil([&] { return was_answered.has_value(); }, ::paxsim::kForever);
+  desk.WaitUntil([&] { return was_answered.has_value(); }, paxsim::kForever);
   if (*was_answered || !cluster.status().FaultFreeSince(start)) return;
   const std::vector<model::Reply> value = ask("GET", Milliseconds(500));
   if (value.empty() || value[0].text != "2") return;

@@ -15,11 +15,11 @@ namespace paxosstore::sim {
 class Aside {
  public:
   Aside()
-      : source_(std::exchange(internal_buggify::source, nullptr)),
-        sink_(std::exchange(internal_sometimes::sink, nullptr)) {}
+      : source_(std::exchange(paxsim::internal_buggify::source, nullptr)),
+        sink_(std::exchange(paxsim::internal_sometimes::sink, nullptr)) {}
   ~Aside() {
-    internal_buggify::source = source_;
-    internal_sometimes::sink = sink_;
+    paxsim::internal_buggify::source = source_;
+    paxsim::internal_sometimes::sink = sink_;
   }
   Aside(const Aside&) = delete;
   Aside& operator=(const Aside&) = delete;

@@ -10,12 +10,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_CHOICES_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_CHOICES_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstddef>
 #include <cstdint>
 #include <vector>
 
 #include "core/base/check.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -1,9 +1,9 @@
 #include "sim/store/oracles/probe/crash_image.h"
 
+#include <paxsim/sim_disk_writeback.h>
+
 #include <cstdint>
 #include <vector>
-
-#include "sim/lib/disk/sim_disk_writeback.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -7,9 +7,11 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_CRASH_IMAGE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_CRASH_IMAGE_H_
 
+#include <paxsim/sim_disk_file.h>
+
 #include <string>
 
-#include "sim/lib/disk/sim_disk_directory.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/probe/choices.h"
 #include "sim/store/oracles/probe/image_disk.h"
 

@@ -1,5 +1,9 @@
 #include "sim/store/oracles/probe/engine_probe.h"
 
+#include <paxsim/determinism_hash.h>
+#include <paxsim/event_queue.h>
+#include <paxsim/sim_executor.h>
+
 #include <algorithm>
 #include <functional>
 #include <memory>
@@ -9,9 +13,6 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "sim/lib/kernel/determinism_hash.h"
-#include "sim/lib/kernel/event_queue.h"
-#include "sim/lib/kernel/sim_executor.h"
 #include "sim/store/oracles/shadow/checked_engine.h"
 #include "sim/store/oracles/shadow/engine_reader.h"
 #include "storage/bitcask/bitcask_engine.h"

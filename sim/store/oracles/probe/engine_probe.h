@@ -3,7 +3,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_PROBE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_PROBE_H_
 
-#include "sim/lib/kernel/sim_random.h"
+#include <paxsim/sim_random.h>
+
+#include "sim/store/library.h"
 #include "sim/store/oracles/probe/image_disk.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/oracles/shadow/engine_shadow.h"

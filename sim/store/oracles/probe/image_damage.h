@@ -2,12 +2,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_DAMAGE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_DAMAGE_H_
 
+#include <paxsim/sim_disk_file.h>
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <optional>
 #include <string>
 
-#include "sim/lib/disk/sim_disk_directory.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/probe/image_disk.h"
 #include "sim/store/shards/attested.h"
 

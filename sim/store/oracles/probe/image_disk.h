@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_DISK_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_DISK_H_
 
+#include <paxsim/sim_disk_file.h>
+
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -11,9 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
-#include "sim/lib/disk/sim_disk_pages.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_RECOVERY_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_IMAGE_RECOVERY_H_
 
+#include <paxsim/determinism_hash.h>
+#include <paxsim/event_queue.h>
+#include <paxsim/sim_executor.h>
+
 #include <memory>
 
 #include "core/paxoslog/entry_store.h"
-#include "sim/lib/kernel/determinism_hash.h"
-#include "sim/lib/kernel/event_queue.h"
-#include "sim/lib/kernel/sim_executor.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/probe/image_disk.h"
 #include "storage/options.h"
 

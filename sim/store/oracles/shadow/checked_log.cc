@@ -1,12 +1,14 @@
 #include "sim/store/oracles/shadow/checked_log.h"
 
+#include <paxsim/judge.h>
+
 #include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/shadow/log_listing.h"
 
 namespace paxosstore::sim {

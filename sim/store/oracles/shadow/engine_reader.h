@@ -4,14 +4,16 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_SHADOW_ENGINE_READER_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_SHADOW_ENGINE_READER_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <string_view>
 
 #include "core/elements/storage_engine.h"
-#include "core/runtime/executor.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

@@ -1,10 +1,12 @@
 #include "sim/store/oracles/shadow/engine_shadow.h"
 
+#include <paxsim/sim_random.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "core/base/crc32c.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 namespace {

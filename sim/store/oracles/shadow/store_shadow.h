@@ -13,6 +13,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_SHADOW_STORE_SHADOW_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_SHADOW_STORE_SHADOW_H_
 
+#include <paxsim/judge.h>
+#include <paxsim/sim_disk.h>
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -22,9 +25,8 @@
 
 #include "core/elements/storage_engine.h"
 #include "core/paxoslog/entry_store.h"
-#include "core/runtime/executor.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/judge.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/shadow/engine_reader.h"
 #include "sim/store/oracles/shadow/engine_shadow.h"
 #include "sim/store/oracles/shadow/log_shadow.h"

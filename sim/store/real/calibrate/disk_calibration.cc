@@ -1,5 +1,7 @@
 #include "sim/store/real/calibrate/disk_calibration.h"
 
+#include <paxsim/sim_random.h>
+
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -10,12 +12,11 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "net/asio/asio_executor.h"
-#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/real/calibrate/recorded_device.h"
 #include "sim/store/real/calibrate/volume.h"
 #include "storage/posix/posix_disk.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 namespace fs = std::filesystem;
@@ -164,4 +165,4 @@ absl::StatusOr<CalibrationResult> CalibrateDisk(const Play& play,
   return result;
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

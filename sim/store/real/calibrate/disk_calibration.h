@@ -3,13 +3,15 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_DISK_CALIBRATION_H_
 #define PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_DISK_CALIBRATION_H_
 
+#include <paxsim/disk_faults.h>
+
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/disk/sim_disk_remains.h"
+#include "sim/store/library.h"
 #include "sim/store/real/calibrate/play.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 struct CalibrationOptions {
   std::string file_system = "ext4";
@@ -37,6 +39,6 @@ struct CalibrationResult {
 [[nodiscard]] absl::StatusOr<CalibrationResult> CalibrateDisk(const Play& play,
                                                               const CalibrationOptions& options);
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_DISK_CALIBRATION_H_

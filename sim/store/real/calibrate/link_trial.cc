@@ -1,12 +1,14 @@
 #include "sim/store/real/calibrate/link_trial.h"
 
+#include <paxsim/sim_network.h>
+
 #include <functional>
 #include <map>
 #include <memory>
 
-#include "sim/lib/network/sim_network.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 using Kind = LinkFault::Kind;
@@ -144,4 +146,4 @@ Exchange SimulateExchange(const LinkFault& fault, uint64_t seed) {
   return SimulatedTrial(fault, seed).Run(shift);
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 struct LinkFault {
   enum class Kind : uint8_t {
@@ -54,6 +54,6 @@ Exchange SimulateExchange(const LinkFault& fault, uint64_t seed);
 // machine does not allow that. REQUIRES: this process has only one thread, and calls this once.
 absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>& faults);
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_LINK_TRIAL_H_

@@ -4,7 +4,7 @@
 
 #include "core/base/status_macros.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 std::string ToString(const DiskStep& step) {
   const std::string file = "file " + std::to_string(step.file);
@@ -55,4 +55,4 @@ absl::Status Player::DoAtOnce(const DiskStep& step) {
   return absl::InternalError("a sync is never done at once");
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

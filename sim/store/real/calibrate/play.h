@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "core/runtime/disk.h"
+#include "core/runtime/runtime.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 struct DiskStep {
   enum class Kind : uint8_t { kOpen, kWrite, kTruncate, kSync, kRename, kRemove, kSyncDirectory };
@@ -44,6 +44,6 @@ class Player {
   std::map<uint32_t, std::unique_ptr<File>> files_;
 };
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_PLAY_H_

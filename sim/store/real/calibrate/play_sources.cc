@@ -1,17 +1,19 @@
 
 #include "sim/store/real/calibrate/play_sources.h"
 
+#include <paxsim/sim_disk.h>
+#include <paxsim/sim_executor.h>
+#include <paxsim/sim_random.h>
+
 #include <utility>
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "core/paxoslog/entry_store.h"
-#include "sim/lib/disk/sim_disk.h"
-#include "sim/lib/kernel/sim_executor.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 #include "storage/open.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 constexpr size_t kSteps = 40;
@@ -222,4 +224,4 @@ Play RecordStore(uint64_t seed) {
   return play;
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

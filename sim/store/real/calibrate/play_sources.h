@@ -5,7 +5,7 @@
 
 #include "sim/store/real/calibrate/play.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 // Returns random operations on a few files, with few syncs between them.
 Play DrawPlay(uint64_t seed);
@@ -14,6 +14,6 @@ Play DrawPlay(uint64_t seed);
 // and frees segments.
 Play RecordStore(uint64_t seed);
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_PLAY_SOURCES_H_

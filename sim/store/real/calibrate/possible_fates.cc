@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 int64_t Millis(Duration time) { return time.ns / 1'000'000; }
@@ -69,4 +69,4 @@ std::string PossibleFates::FindImpossible(const Exchange& real, Duration slack) 
   return {};
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

@@ -11,7 +11,7 @@
 
 #include "sim/store/real/calibrate/link_trial.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 // Returns how much later than usual a message may arrive, estimated from the messages that arrived
 // before any fault. On a busy machine, threads wait to be scheduled.
@@ -41,6 +41,6 @@ class PossibleFates {
   std::array<std::map<int64_t, Fate>, 2> fates_;
 };
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_POSSIBLE_FATES_H_

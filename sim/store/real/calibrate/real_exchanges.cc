@@ -20,7 +20,7 @@
 #include "sim/store/real/machines.h"
 #include "sim/store/real/stopwatch.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 using Kind = LinkFault::Kind;
@@ -192,4 +192,4 @@ absl::StatusOr<std::vector<Exchange>> RealExchanges(const std::vector<LinkFault>
   return taken;
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 struct DeviceEvent {
   bool flush = false;
@@ -171,4 +171,4 @@ std::string RecordedDevice::AfterPowerCut(uint64_t position, sim::RandomStream& 
   return content;
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

@@ -4,14 +4,16 @@
 #ifndef PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_RECORDED_DEVICE_H_
 #define PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_RECORDED_DEVICE_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <memory>
 #include <string>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/kernel/sim_random.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 struct Recording;
 
@@ -44,6 +46,6 @@ class RecordedDevice {
   const std::unique_ptr<Recording> recording_;
 };
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_RECORDED_DEVICE_H_

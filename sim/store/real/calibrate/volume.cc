@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <linux/loop.h>
+#include <paxsim/os.h>
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
@@ -12,9 +13,9 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
-#include "sim/lib/os/program.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 namespace {
 
 absl::Status Error(const std::string& what) {
@@ -106,4 +107,4 @@ void Volume::SyncAll() const {
   ::syncfs(folder.get());
 }
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate

@@ -7,7 +7,7 @@
 
 #include "absl/status/statusor.h"
 
-namespace paxosstore::paxsim::calibrate {
+namespace paxosstore::sim::calibrate {
 
 // Moves this process, and the threads that it starts later, to a private mount namespace. Returns
 // Unavailable without root privileges.
@@ -37,6 +37,6 @@ class Volume {
   const std::string at_;
 };
 
-}  // namespace paxosstore::paxsim::calibrate
+}  // namespace paxosstore::sim::calibrate
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_CALIBRATE_VOLUME_H_

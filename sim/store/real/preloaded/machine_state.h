@@ -5,7 +5,7 @@
 #include <atomic>
 #include <cstdint>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 
 // The environment variable with the path of the file that holds a node's MachineState.
 inline constexpr char kMachineStateVariable[] = "PAXSIM_MACHINE_STATE";
@@ -43,6 +43,6 @@ inline int64_t AheadAt(const MachineState& state, int64_t now) {
   }
 }
 
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real
 
 #endif  // PAXOSSTORE_SIM_STORE_REAL_PRELOADED_MACHINE_STATE_H_

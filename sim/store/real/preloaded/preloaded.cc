@@ -14,9 +14,9 @@
 
 namespace {
 
-using paxosstore::paxsim::real::AheadAt;
-using paxosstore::paxsim::real::kMachineStateVariable;
-using paxosstore::paxsim::real::MachineState;
+using paxosstore::sim::real::AheadAt;
+using paxosstore::sim::real::kMachineStateVariable;
+using paxosstore::sim::real::MachineState;
 
 constexpr int64_t kSecond = 1'000'000'000;
 constexpr int64_t kStep = 1'000'000;

@@ -8,4 +8,4 @@ configure_file(table_json.cc.in bug_table_json.cc @ONLY)
 paxosstore_library(sim_bugs
   SOURCES canary.cc canary_bugs.cc document.cc hit_rates.cc measurement.cc seed_search.cc table.cc trial.cc
     "${CMAKE_CURRENT_BINARY_DIR}/bug_table_json.cc"
-  LINK sim_campaign sim_store_subject nlohmann_json::nlohmann_json absl::str_format absl::strings)
+  LINK paxsim_campaign sim_store_subject nlohmann_json::nlohmann_json absl::str_format absl::strings)

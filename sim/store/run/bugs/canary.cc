@@ -1,9 +1,10 @@
 #include "sim/store/run/bugs/canary.h"
 
-#include "sim/lib/kernel/sim_random.h"
+#include <paxsim/sim_random.h>
+
 #include "sim/store/run/subject/store_case.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 bool IsCanarySeed(uint64_t seed, uint64_t one_in) {
   return one_in > 0 && sim::SubSeed(seed, "canary", 0) % one_in == 0;
@@ -23,4 +24,4 @@ std::optional<CanaryPlan> Canaries::RunOf(uint64_t seed) const {
                     {"--bug", bug}};
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

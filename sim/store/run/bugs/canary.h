@@ -7,6 +7,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_H_
 #define PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_H_
 
+#include <paxsim/campaign.h>
+
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -14,10 +16,10 @@
 #include <vector>
 
 #include "core/base/planted_bug.h"
-#include "sim/lib/campaign/campaign.h"
+#include "sim/store/library.h"
 #include "sim/store/run/subject/named_scenario.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 inline constexpr char kCanaryScenario[] = "everything";
 inline constexpr uint64_t kCanaryOneInByDefault = 100;
@@ -60,6 +62,6 @@ class Canaries {
   NamedScenario scenario_;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_H_

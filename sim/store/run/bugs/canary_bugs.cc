@@ -1,12 +1,13 @@
 #include "sim/store/run/bugs/canary_bugs.h"
 
+#include <paxsim/statistics.h>
+
 #include <string>
 
-#include "sim/lib/campaign/statistics.h"
 #include "sim/store/run/bugs/table.h"
 #include "sim/store/run/planted.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 std::vector<CanaryBug> CanaryBugs() {
   std::vector<CanaryBug> bugs;
@@ -30,4 +31,4 @@ std::vector<sim::Catalogue::Bug> CanaryCatalogue() {
   return bugs;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_BUGS_H_
 #define PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_BUGS_H_
 
+#include <paxsim/catalogue.h>
+
 #include <vector>
 
-#include "sim/lib/campaign/catalogue.h"
+#include "sim/store/library.h"
 #include "sim/store/run/bugs/canary.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // Returns the planted bugs that campaigns use as a self-test (canaries): those with a measured
 // detection rate, in the order of planted_bugs.def.
@@ -16,6 +18,6 @@ std::vector<CanaryBug> CanaryBugs();
 // Returns the same bugs for Catalogue::canaries.
 std::vector<sim::Catalogue::Bug> CanaryCatalogue();
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_BUGS_H_

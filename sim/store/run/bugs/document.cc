@@ -5,7 +5,7 @@
 #include "absl/strings/str_format.h"
 #include "sim/store/run/planted.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 constexpr const char* kDocumentHead =
@@ -103,4 +103,4 @@ std::string BugDocument(const BugTable& table) {
          kDocumentFoundHead + found;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -6,12 +6,12 @@
 
 #include "sim/store/run/bugs/table.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // Returns the Markdown text of docs/PLANTED_BUGS.md. REQUIRES: `table` has a row for each planted
 // bug, as ParseBugTable ensures.
 std::string BugDocument(const BugTable& table);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_DOCUMENT_H_

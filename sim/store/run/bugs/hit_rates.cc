@@ -1,15 +1,16 @@
 #include "sim/store/run/bugs/hit_rates.h"
 
+#include <paxsim/os.h>
+
 #include <cstdio>
 #include <string>
 
 #include "absl/strings/str_format.h"
-#include "sim/lib/os/worker_pool.h"
 #include "sim/store/run/bugs/trial.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/subject/store_case.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 constexpr std::chrono::seconds kCanaryCpuLimit{5};
@@ -49,4 +50,4 @@ absl::Status MeasureHitRates(const NamedScenario& scenario, const std::vector<Pl
   return absl::UnavailableError("a worker process died or could not be started");
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -10,7 +10,7 @@
 #include "sim/store/run/bugs/table.h"
 #include "sim/store/run/subject/named_scenario.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // Measures how many runs of `scenario` find each of `bugs`, using `jobs` processes, and stores the
 // count in BugRow::hits. The count is 0 for a bug that fewer than half of the runs find, or that
@@ -18,6 +18,6 @@ namespace paxosstore::paxsim {
 absl::Status MeasureHitRates(const NamedScenario& scenario, const std::vector<PlantedBug>& bugs,
                              uint32_t jobs, BugTable* table);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_HIT_RATES_H_

@@ -1,5 +1,6 @@
 #include "sim/store/run/bugs/measurement.h"
 
+#include <paxsim/os.h>
 #include <sys/mman.h>
 
 #include <algorithm>
@@ -11,11 +12,10 @@
 #include "absl/strings/str_format.h"
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
-#include "sim/lib/os/worker_pool.h"
 #include "sim/store/run/bugs/canary.h"
 #include "sim/store/run/planted.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SeedFindings::Find, bug, oracle)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SeedFindings, clean_failure, finds, runs)
@@ -180,4 +180,4 @@ absl::Status BugMeasurement::Search() {
   return Checkpoint();
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_BUGS_MEASUREMENT_H_
 #define PAXOSSTORE_SIM_STORE_RUN_BUGS_MEASUREMENT_H_
 
+#include <paxsim/campaign.h>
+
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -12,11 +14,11 @@
 #include <vector>
 
 #include "absl/status/status.h"
-#include "sim/lib/campaign/campaign.h"
+#include "sim/store/library.h"
 #include "sim/store/run/bugs/seed_search.h"
 #include "sim/store/run/bugs/table.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 struct BugSearchOptions {
   uint64_t first_seed = 1;
@@ -80,6 +82,6 @@ class BugMeasurement {
   uint64_t runs_ = 0;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_MEASUREMENT_H_

@@ -1,11 +1,11 @@
 #include "sim/store/run/bugs/seed_search.h"
 
+#include <paxsim/sim_random.h>
+
 #include <algorithm>
 #include <utility>
 
-#include "sim/lib/kernel/sim_random.h"
-
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 // Most bugs fail in one of their first runs, so groups of new bugs would nearly always fail.
@@ -119,4 +119,4 @@ SeedFindings SeedSearch::TryInGroups() {
   return findings_;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

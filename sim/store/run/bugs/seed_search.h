@@ -20,7 +20,7 @@
 
 #include "sim/store/run/bugs/trial.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // The state of the search for one bug. Processes that search different seeds share it.
 struct SoughtBug {
@@ -92,6 +92,6 @@ class SeedSearch {
   SeedFindings findings_;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_SEED_SEARCH_H_

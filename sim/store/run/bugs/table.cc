@@ -10,7 +10,7 @@
 #include "sim/store/run/bugs/table_json.h"
 #include "sim/store/run/planted.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 constexpr std::array<std::string_view, 4> kBugKindNames = {"store", "determinism", "client",
@@ -100,4 +100,4 @@ std::string ScoreText(const BugScore& score) {
                          score.total, permille / 10, permille % 10);
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

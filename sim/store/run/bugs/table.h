@@ -11,7 +11,7 @@
 
 #include "absl/status/statusor.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 // The number of seeds in the measurement. A planted bug counts as found if one of the seeds from 1
 // to this number finds it.
@@ -80,6 +80,6 @@ BugScore ScoreOf(const BugTable& table, uint64_t last_seed = kMeasuredSeeds);
 // Formats `score`, as in "290 of 317 planted bugs in the product (91.4 %)".
 std::string ScoreText(const BugScore& score);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_TABLE_H_

@@ -4,10 +4,10 @@
 
 #include <string_view>
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 extern const std::string_view kBugTableJson;
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_TABLE_JSON_H_

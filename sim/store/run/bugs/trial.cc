@@ -1,5 +1,7 @@
 #include "sim/store/run/bugs/trial.h"
 
+#include <paxsim/campaign.h>
+#include <paxsim/os.h>
 #include <sys/resource.h>
 #include <sys/time.h>
 #include <unistd.h>
@@ -11,11 +13,9 @@
 #include <utility>
 
 #include "core/base/check.h"
-#include "sim/lib/campaign/one_run.h"
-#include "sim/lib/os/worker_pool.h"
 #include "sim/store/run/planted.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 constexpr rlim_t kTrialMemoryBytes = rlim_t{2} << 30;
@@ -88,4 +88,4 @@ TrialResult RunTrial(const CampaignPlan& plan, const Trial& trial) {
   return result;
 }
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -3,15 +3,17 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_BUGS_TRIAL_H_
 #define PAXOSSTORE_SIM_STORE_RUN_BUGS_TRIAL_H_
 
+#include <paxsim/campaign.h>
+
 #include <chrono>
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "core/base/planted_bug.h"
-#include "sim/lib/campaign/campaign.h"
+#include "sim/store/library.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 struct Trial {
   uint64_t seed = 0;
@@ -39,6 +41,6 @@ struct TrialResult {
 // sim::PlantedBugsAreCompiledIn(), and the plan has no self-test runs (canaries).
 TrialResult RunTrial(const CampaignPlan& plan, const Trial& trial);
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_TRIAL_H_

@@ -1,3 +1,3 @@
 paxosstore_library(sim_store_faults
   SOURCES aimed_faults.cc diagnosis.cc fault_table.cc member_changes.cc report_milestones.cc store_injector.cc store_planner.cc
-  LINK sim_faults sim_store_mistakes sim_world)
+  LINK paxsim_faults sim_store_mistakes sim_world)

@@ -2,10 +2,12 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_FAULT_SPEC_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_FAULT_SPEC_H_
 
+#include <paxsim/families.h>
+
 #include <map>
 #include <string_view>
 
-#include "sim/lib/faults/families.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

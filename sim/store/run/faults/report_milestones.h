@@ -2,7 +2,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_REPORT_MILESTONES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_REPORT_MILESTONES_H_
 
-#include "sim/lib/faults/condition.h"
+#include <paxsim/injector.h>
+
+#include "sim/store/library.h"
 #include "sim/store/oracles/report.h"
 #include "sim/store/shards/store_milestones.h"
 

@@ -3,10 +3,12 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_FAULTS_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_FAULTS_H_
 
+#include <paxsim/fault.h>
+
 #include <string>
 
 #include "core/cluster/member_change.h"
-#include "sim/lib/faults/fault.h"
+#include "sim/store/library.h"
 #include "sim/store/shards/store_milestones.h"
 
 namespace paxosstore::sim {

@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_INJECTOR_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_INJECTOR_H_
 
+#include <paxsim/injector.h>
+
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 
-#include "sim/lib/faults/injector.h"
+#include "sim/store/library.h"
 #include "sim/store/oracles/report.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/shards/world.h"

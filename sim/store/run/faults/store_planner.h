@@ -2,10 +2,12 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_PLANNER_H_
 #define PAXOSSTORE_SIM_STORE_RUN_FAULTS_STORE_PLANNER_H_
 
+#include <paxsim/planner.h>
+
 #include <cstdint>
 #include <vector>
 
-#include "sim/lib/faults/planner.h"
+#include "sim/store/library.h"
 #include "sim/store/run/faults/fault_spec.h"
 #include "sim/store/run/faults/store_faults.h"
 

@@ -6,13 +6,13 @@
 
 #include "sim/store/run/scenario.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 
 struct NamedScenario {
   std::string path;  // the path of the scenario file, as a user would type it
   sim::Scenario scenario;
 };
 
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_SUBJECT_NAMED_SCENARIO_H_

@@ -1,9 +1,10 @@
 #include "sim/store/run/subject/store_case.h"
 
+#include <paxsim/minimise.h>
+#include <paxsim/story_text.h>
+
 #include "absl/cleanup/cleanup.h"
 #include "core/base/check.h"
-#include "sim/lib/shrink/minimise.h"
-#include "sim/lib/trace/story_text.h"
 #include "sim/store/run/planted.h"
 
 namespace paxosstore::sim {

@@ -2,6 +2,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CASE_H_
 #define PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CASE_H_
 
+#include <paxsim/case.h>
+
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -10,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/lib/run/subject.h"
+#include "sim/store/library.h"
 #include "sim/store/run/run.h"
 #include "sim/store/run/subject/named_scenario.h"
 
@@ -66,7 +68,7 @@ class StoreCase final : public Case {
 };
 
 // Returns the case for a scenario, without a planted bug and without guests.
-inline NamedCase CaseOf(const paxsim::NamedScenario& named) {
+inline NamedCase CaseOf(const sim::NamedScenario& named) {
   return {named.path, std::make_shared<StoreCase>(named.scenario)};
 }
 

@@ -1,12 +1,14 @@
 // The parts of StoreCase that tell the shrinker what to try.
+#include "sim/store/run/subject/store_case.h"
+
+#include <paxsim/judge.h>
+
 #include <algorithm>
 #include <utility>
 
-#include "sim/lib/run/stated_oracles.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/probe/power_cut_probe.h"
 #include "sim/store/run/store_purposes.h"
-#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -2,7 +2,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CATALOGUE_H_
 #define PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CATALOGUE_H_
 
-#include "sim/lib/campaign/catalogue.h"
+#include <paxsim/catalogue.h>
+
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

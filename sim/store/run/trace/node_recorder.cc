@@ -1,6 +1,6 @@
 #include "sim/store/run/trace/node_recorder.h"
 
-#include "sim/lib/network/described_payload.h"
+#include <paxsim/sim_network.h>
 
 namespace paxosstore::sim {
 

@@ -3,7 +3,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_TRACE_NODE_RECORDER_H_
 #define PAXOSSTORE_SIM_STORE_RUN_TRACE_NODE_RECORDER_H_
 
-#include "sim/lib/trace/recorder.h"
+#include <paxsim/recorder.h>
+
+#include "sim/store/library.h"
 #include "sim/store/nodes/node_cluster.h"
 #include "sim/store/run/trace/failure_recorder.h"
 #include "sim/store/run/trace/operation_recorder.h"

@@ -1,10 +1,11 @@
 #include "sim/store/run/trace/operation_recorder.h"
 
+#include <paxsim/evidence.h>
+
 #include <algorithm>
 #include <cctype>
 
 #include "core/model/command_table.h"
-#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -12,7 +12,9 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_TRACE_STORE_RECORDER_H_
 #define PAXOSSTORE_SIM_STORE_RUN_TRACE_STORE_RECORDER_H_
 
-#include "sim/lib/trace/recorder.h"
+#include <paxsim/recorder.h>
+
+#include "sim/store/library.h"
 #include "sim/store/run/trace/failure_recorder.h"
 #include "sim/store/run/trace/operation_recorder.h"
 #include "sim/store/run/trace/state_recorder.h"

@@ -1,7 +1,8 @@
 #include "sim/store/run/trace/trace_book.h"
 
+#include <paxsim/evidence.h>
+
 #include "core/model/object_state.h"
-#include "sim/lib/check/shown_text.h"
 
 namespace paxosstore::sim {
 namespace {

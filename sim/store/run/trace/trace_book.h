@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_RUN_TRACE_TRACE_BOOK_H_
 #define PAXOSSTORE_SIM_STORE_RUN_TRACE_TRACE_BOOK_H_
 
+#include <paxsim/recorder.h>
+
 #include <string>
 #include <string_view>
 
 #include "absl/container/flat_hash_set.h"
 #include "core/paxos/value.h"
-#include "sim/lib/trace/recorder.h"
+#include "sim/store/library.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {

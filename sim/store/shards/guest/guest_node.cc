@@ -25,7 +25,7 @@ Actor acting;
 
 void Act(const Actor& actor) {
   acting = actor;
-  internal_buggify::source = actor.choices;
+  paxsim::internal_buggify::source = actor.choices;
 }
 
 // Activates the planted bug. This does nothing in a build without planted bugs.

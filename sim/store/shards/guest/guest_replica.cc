@@ -18,8 +18,8 @@ using guest::Question;
 
 bool MakesRareChoice(const std::string& name) {
   for (const RarePoint& known : kRarePoints) {
-    if (known.name == name && internal_buggify::source != nullptr)
-      return internal_buggify::source->Fires(known.point);
+    if (known.name == name && paxsim::internal_buggify::source != nullptr)
+      return paxsim::internal_buggify::source->Fires(known.point);
   }
   return false;
 }
@@ -100,7 +100,8 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   begin->set_salt(options.store.salt);
   begin->set_planted_bug(planted_bug_);
   for (const RarePoint& rare : kRarePoints) {
-    if (internal_buggify::source == nullptr || !internal_buggify::source->MayFire(rare.point))
+    if (paxsim::internal_buggify::source == nullptr ||
+        !paxsim::internal_buggify::source->MayFire(rare.point))
       continue;
     begin->add_rare_choices(std::string(rare.name));
   }
@@ -255,7 +256,7 @@ void GuestReplica::Tell(const guest::Act& act) {
     case guest::Act::kStopped:
       return events_->OnStopped(FromMessage(act.stopped().why()), act.stopped().refused());
     case guest::Act::kFailed:
-      return internal_check::FailWith(act.failed());
+      return paxsim::internal_check::FailWith(act.failed());
     default:
       return;  // `done` and questions end a frame
   }

@@ -9,11 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/runtime/clock.h"
-#include "core/runtime/disk.h"
-#include "core/runtime/executor.h"
-#include "core/runtime/network.h"
-#include "core/runtime/random.h"
+#include "core/runtime/runtime.h"
 #include "core/wire/message_bytes.h"
 #include "sim/store/shards/guest/simulator_link.h"
 

@@ -10,7 +10,7 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
-#include "core/runtime/time.h"
+#include "core/runtime/runtime.h"
 #include "sim/store/shards/guest/guest.pb.h"
 #include "sim/store/shards/guest/pipe.h"
 

@@ -6,7 +6,7 @@
 #include <array>
 #include <map>
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 // Searches for the bugs 1 to 40 with a fake simulator, in which no run reaches bug 40.
@@ -77,4 +77,4 @@ TEST_F(SeedSearchTest, OnlyARunThatExceedsTheLongLimitIsAHang) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -5,7 +5,7 @@
 #include "sim/store/run/bugs/document.h"
 #include "sim/store/run/planted.h"
 
-namespace paxosstore::paxsim {
+namespace paxosstore::sim {
 namespace {
 
 TEST(BugTable, SurvivesWritingAndReading) {
@@ -39,4 +39,4 @@ TEST(BugScore, NinetyPercentAreSufficient) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim
+}  // namespace paxosstore::sim

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/runtime/event_loop.h"
+#include "core/runtime/system.h"
 #include "net/resp/request_parser.h"
 #include "sim/store/clients/cluster_facts.h"
 #include "sim/store/clients/workload/commands/forms.h"

@@ -1,6 +1,7 @@
 // The search on little histories of all commands that the reference model has, several in one
 // operation too, against the judge that tries every order.
 #include <gtest/gtest.h>
+#include <paxsim/sim_random.h>
 
 #include <map>
 #include <set>
@@ -8,7 +9,6 @@
 
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
-#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/model/history/linearizability.h"
 #include "sim/store/model/history/witness.h"
 #include "sim/store/model/reference/commands.h"

@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_TESTS_SIM_STORE_ORACLES_STORY_H_
 #define PAXOSSTORE_TESTS_SIM_STORE_ORACLES_STORY_H_
 
+#include <paxsim/judge.h>
+
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -10,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/lib/kernel/judge.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/history.h"
 #include "sim/store/oracles/report.h"
 

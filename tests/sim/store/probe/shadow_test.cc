@@ -2,11 +2,11 @@
 // or uses the stores in a way that a shard must not.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <paxsim/sim_executor.h>
 
 #include <memory>
 #include <string>
 
-#include "sim/lib/kernel/sim_executor.h"
 #include "sim/store/oracles/probe/engine_probe.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
 #include "sim/store/shards/small_engines.h"

@@ -4,11 +4,12 @@
 #ifndef PAXOSSTORE_TESTS_SIM_STORE_PROPERTIES_GENERATORS_H_
 #define PAXOSSTORE_TESTS_SIM_STORE_PROPERTIES_GENERATORS_H_
 
+#include <paxsim/generators.h>
 #include <rapidcheck.h>
 
 #include <ostream>
 
-#include "sim/lib/properties/generators.h"
+#include "sim/store/library.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {

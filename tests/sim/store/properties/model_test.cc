@@ -1,6 +1,8 @@
 // A stateful model of one string. A client that retries each command until it has an answer must
 // see exactly the model's answers, whichever nodes it asks and whichever faults happen.
 #include <gtest/gtest.h>
+#include <paxsim/injector.h>
+#include <paxsim/properties.h>
 #include <rapidcheck.h>
 #include <rapidcheck/gtest.h>
 #include <rapidcheck/state.h>
@@ -11,9 +13,6 @@
 #include <string>
 #include <utility>
 
-#include "sim/lib/faults/injector.h"
-#include "sim/lib/properties/fault_commands.h"
-#include "sim/lib/properties/timeline.h"
 #include "tests/sim/store/properties/generators.h"
 #include "tests/sim/store/world/cluster.h"
 

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 using testing::ElementsAre;
@@ -42,4 +42,4 @@ TEST(Abilities, ASystemWithoutTheCLibraryHasNoFaultsOfItsCalls) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

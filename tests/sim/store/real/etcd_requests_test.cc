@@ -5,7 +5,7 @@
 #include <string>
 #include <variant>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 using model::Reply;
@@ -79,4 +79,4 @@ TEST(EtcdRequests, CollectionsAreRefused) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 class LinkTableTest : public testing::Test {
@@ -48,4 +48,4 @@ TEST_F(LinkTableTest, PacketsQueueForANarrowLink) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

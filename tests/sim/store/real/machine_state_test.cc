@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 TEST(MachineState, ASlowClockNeverGoesBack) {
@@ -20,4 +20,4 @@ TEST(MachineState, ASlowClockNeverGoesBack) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 uint32_t WordAt(const std::string& packet, size_t at) {
@@ -62,4 +62,4 @@ TEST(Packet, ResetKeepsTheSum) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

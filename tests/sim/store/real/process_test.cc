@@ -5,7 +5,7 @@
 
 #include <cstdlib>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // The destructor never runs: if this test failed, it would kill every process of the user.
@@ -21,4 +21,4 @@ TEST(ProcessDeathTest, OneThatCannotStartHasEnded) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

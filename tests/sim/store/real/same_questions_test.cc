@@ -7,7 +7,7 @@
 #include "sim/store/real/load.h"
 #include "sim/store/run/run.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 TEST(SameQuestions, AsASimulatedClient) {
@@ -34,4 +34,4 @@ TEST(SameQuestions, AsASimulatedClient) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -4,7 +4,7 @@
 
 #include <variant>
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 using model::Reply;
@@ -73,4 +73,4 @@ TEST(Verdict, DamageExcusesSilenceOnlyWhereNobodyRepairsIt) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -7,7 +7,7 @@
 
 #include "sim/store/real/process.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 // Between fork and exec a node is a copy of paxsim, which holds the whole history.
@@ -25,4 +25,4 @@ TEST(Vitals, OfANewProcessAreNotThoseOfItsParent) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -5,7 +5,7 @@
 #include "sim/store/real/testbed_facts.h"
 #include "sim/store/real/wait_recorder.h"
 
-namespace paxosstore::paxsim::real {
+namespace paxosstore::sim::real {
 namespace {
 
 Instant At(int64_t ms) { return Instant{} + Milliseconds(ms); }
@@ -69,4 +69,4 @@ TEST(Waits, TellTheStruckNodesClientsFromOthers) {
 }
 
 }  // namespace
-}  // namespace paxosstore::paxsim::real
+}  // namespace paxosstore::sim::real

@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "reports/trace/trace_json.h"
+#include "sim/lib/reports/trace/trace_json.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"
 

@@ -1,10 +1,12 @@
 // What happens in the background, or where a disk is full, shows in no client's history: scripted
 // clusters ask for it. Each check passes, and fails with its planted bug.
+#include "core/base/planted_bug.h"
+
+#include <paxsim/buggify.h>
+
 #include <algorithm>
 #include <map>
 
-#include "core/base/planted_bug.h"
-#include "sim/lib/kernel/sometimes.h"
 #include "sim/lib/machines/network_faults.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "storage/entries/memory_file.h"

@@ -1,9 +1,10 @@
 // The commands that set and report expiry times, and locks with a time to live.
+#include <paxsim/sim_executor.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <string>
 
-#include "sim/lib/kernel/sim_clock.h"
 #include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/model/reference/scripts.h"
 

@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_COMMANDS_FORMS_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_WORKLOAD_COMMANDS_FORMS_H_
 
+#include <paxsim/sim_random.h>
+
 #include <cstdint>
 #include <span>
 #include <string>
@@ -11,8 +13,8 @@
 #include <vector>
 
 #include "core/model/object_state.h"
-#include "sim/lib/kernel/sim_random.h"
 #include "sim/store/clients/workload/commands/sizes.h"
+#include "sim/store/library.h"
 
 namespace paxosstore::sim {
 

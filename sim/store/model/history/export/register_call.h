@@ -3,12 +3,14 @@
 #ifndef PAXOSSTORE_SIM_STORE_MODEL_HISTORY_EXPORT_REGISTER_CALL_H_
 #define PAXOSSTORE_SIM_STORE_MODEL_HISTORY_EXPORT_REGISTER_CALL_H_
 
+#include <paxsim/register_history.h>
+
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/lib/check/register_history.h"
+#include "sim/store/library.h"
 #include "sim/store/model/history/export/export.h"
 
 namespace paxosstore::sim {

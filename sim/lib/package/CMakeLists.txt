@@ -1,0 +1,60 @@
+# Packs the general parts of the simulator into the archives that users link, and installs them with their headers:
+#
+#   cmake --build --preset dev --target paxsim_library
+#   cmake --install build/dev --component paxsim --prefix PREFIX
+#
+# The archives consist of the same object files that the store's own simulator links.
+find_package(GTest)
+if(NOT GTest_FOUND)
+  return()
+endif()
+include(GNUInstallDirs)
+include(CMakePackageConfigHelpers)
+
+# Appends the object files of `target`, and of all our libraries that it links, to the list `objects`.
+function(paxsim_collect target)
+  if(NOT TARGET ${target} OR "$<TARGET_OBJECTS:${target}>" IN_LIST objects)
+    return()
+  endif()
+  get_target_property(imported ${target} IMPORTED)
+  get_target_property(type ${target} TYPE)
+  if(imported OR NOT type STREQUAL STATIC_LIBRARY)
+    return()
+  endif()
+  list(APPEND objects $<TARGET_OBJECTS:${target}>)
+  get_target_property(libraries ${target} LINK_LIBRARIES)
+  foreach(library IN LISTS libraries)
+    paxsim_collect(${library})
+  endforeach()
+  set(objects ${objects} PARENT_SCOPE)
+endfunction()
+
+# paxsim_archive(NAME OBJECT...) makes and installs libNAME.a.
+function(paxsim_archive name)
+  add_library(${name}_archive STATIC ${ARGN})
+  set_target_properties(${name}_archive PROPERTIES OUTPUT_NAME ${name} LINKER_LANGUAGE CXX)
+  install(TARGETS ${name}_archive ARCHIVE COMPONENT paxsim)
+  add_dependencies(paxsim_library ${name}_archive)
+endfunction()
+
+add_custom_target(paxsim_library)
+set(objects "")
+foreach(target paxsim_test_cases paxsim_system paxsim_commands paxsim_properties)
+  paxsim_collect(${target})
+endforeach()
+paxsim_archive(paxsim ${objects})
+paxsim_archive(paxsim_posix $<TARGET_OBJECTS:paxsim_posix>)
+paxsim_archive(paxsim_main main.cc)
+target_link_libraries(paxsim_main_archive PRIVATE paxsim_test GTest::gtest paxosstore::warnings)
+target_compile_options(paxsim_main_archive PRIVATE ${PAXOSSTORE_BUILT_SOON})
+
+install(DIRECTORY ../../include/paxsim TYPE INCLUDE COMPONENT paxsim FILES_MATCHING PATTERN *.h)
+
+set(package "${CMAKE_INSTALL_LIBDIR}/cmake/paxsim")
+# The files work under any prefix. INSTALL_PREFIX adds the case that CMake finds /usr/lib through the symbolic link /lib.
+configure_package_config_file(paxsimConfig.cmake.in paxsimConfig.cmake INSTALL_DESTINATION "${package}" INSTALL_PREFIX /usr
+  PATH_VARS CMAKE_INSTALL_INCLUDEDIR CMAKE_INSTALL_LIBDIR)
+write_basic_package_version_file(paxsimConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+install(FILES "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfig.cmake" "${CMAKE_CURRENT_BINARY_DIR}/paxsimConfigVersion.cmake"
+  "${CMAKE_SOURCE_DIR}/cmake/Commit.cmake"
+  DESTINATION "${package}" COMPONENT paxsim)
