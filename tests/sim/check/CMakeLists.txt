@@ -1,7 +1,8 @@
 # Whoever judges histories by trying all orders is the slowest test there is: not faster to build, but to run.
 add_compile_options(${PAXOSSTORE_RUN_FAST})
-add_library(check_histories STATIC certain_mutations.cc drawn_history.cc opinions.cc permutation_oracle.cc)
-target_link_libraries(check_histories PUBLIC bench_checker paxsim_check paxsim_base PRIVATE paxosstore::warnings)
+paxosstore_library(check_histories
+  SOURCES certain_mutations.cc drawn_history.cc listed_histories.cc opinions.cc permutation_oracle.cc
+  LINK paxsim_check_formats paxsim_check paxsim_base)
 
 paxosstore_test(sim_check_test
   SOURCES chain_monitor_test.cc drawing_test.cc formats_test.cc listed_histories_test.cc register_check_test.cc shown_text_test.cc

@@ -1,6 +1,6 @@
 // Recorded histories that are not ours to copy: looked for beside the source tree, or where
 // PAXOSSTORE_HISTORIES points.
-#include "tools/bench/checker/listed_histories.h"
+#include "tests/sim/check/listed_histories.h"
 
 #include <gtest/gtest.h>
 
@@ -20,15 +20,15 @@ std::string Folder() {
 
 // Each key by itself: all are decided, and one that is wrong makes the file wrong.
 TEST(RecordedHistories, GetTheVerdictThatIsKnownOfThem) {
-  const auto all = bench::ListHistories(Folder());
+  const auto all = ListHistories(Folder());
   if (absl::IsNotFound(all.status())) {
     GTEST_SKIP() << all.status().message()
                  << ": set PAXOSSTORE_HISTORIES to the folder of recorded histories";
   }
   ASSERT_TRUE(all.ok()) << all.status();
   size_t right = 0;
-  for (const bench::ListedHistory& listed : *all) {
-    RegisterHistories histories = *bench::ReadHistories(listed);
+  for (const ListedHistory& listed : *all) {
+    RegisterHistories histories = *ReadHistories(listed);
     bool linearizable = true;
     for (const RegisterHistory& key : histories.keys) {
       const Verdict verdict =

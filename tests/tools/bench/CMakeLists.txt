@@ -2,7 +2,6 @@ paxosstore_test(tools_bench_load_test
   SOURCES histogram_test.cc resp_dialect_test.cc workload_test.cc
   LIBRARIES bench_load rapidcheck
   LABELS unit)
-paxosstore_test(tools_bench_checker_test SOURCES checker_test.cc LIBRARIES bench_checker check_histories LABELS unit)
 paxosstore_script_test(tools_bench_lockstep_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/lockstep_test.py")
 
 # The budgets hold only for the code that the preset `dev` generates, and for the AVX2 routines of the libraries.

@@ -1,11 +1,11 @@
-#include "tools/bench/checker/listed_histories.h"
+#include "tests/sim/check/listed_histories.h"
 
 #include <fstream>
 #include <sstream>
 
 #include "sim/lib/check/formats/formats.h"
 
-namespace paxosstore::bench {
+namespace paxosstore::sim {
 
 absl::StatusOr<std::vector<ListedHistory>> ListHistories(const std::string& folder) {
   const std::string path = folder + "/expected.csv";
@@ -33,13 +33,13 @@ absl::StatusOr<std::vector<ListedHistory>> ListHistories(const std::string& fold
   return histories;
 }
 
-absl::StatusOr<sim::RegisterHistories> ReadHistories(const ListedHistory& listed) {
+absl::StatusOr<RegisterHistories> ReadHistories(const ListedHistory& listed) {
   std::ifstream file(listed.path, std::ios::binary);
   std::ostringstream text;
   text << file.rdbuf();
   if (!file.good()) return absl::NotFoundError(listed.path + ": cannot be read");
-  return listed.format == "etcd" ? sim::ParseEtcd(text.str(), listed.file)
-                                 : sim::ParseKv(text.str(), listed.file);
+  return listed.format == "etcd" ? ParseEtcd(text.str(), listed.file)
+                                 : ParseKv(text.str(), listed.file);
 }
 
-}  // namespace paxosstore::bench
+}  // namespace paxosstore::sim

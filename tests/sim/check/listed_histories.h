@@ -1,8 +1,8 @@
-// Reads directories of recorded histories with known verdicts, for the benchmark and the tests of
+// Reads directories of recorded histories with known verdicts, for the tests of
 // the checker. In such a directory, expected.csv lists the file, format and verdict of each
 // history.
-#ifndef PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
-#define PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
+#ifndef PAXOSSTORE_TESTS_SIM_CHECK_LISTED_HISTORIES_H_
+#define PAXOSSTORE_TESTS_SIM_CHECK_LISTED_HISTORIES_H_
 
 #include <paxsim/register_history.h>
 
@@ -12,7 +12,7 @@
 #include "absl/status/statusor.h"
 #include "sim/store/library.h"
 
-namespace paxosstore::bench {
+namespace paxosstore::sim {
 
 struct ListedHistory {
   std::string path;
@@ -23,8 +23,8 @@ struct ListedHistory {
 
 // Returns the histories listed in `folder`/expected.csv, or NotFound if that file is unreadable.
 absl::StatusOr<std::vector<ListedHistory>> ListHistories(const std::string& folder);
-absl::StatusOr<sim::RegisterHistories> ReadHistories(const ListedHistory& listed);
+absl::StatusOr<RegisterHistories> ReadHistories(const ListedHistory& listed);
 
-}  // namespace paxosstore::bench
+}  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_TOOLS_BENCH_CHECKER_LISTED_HISTORIES_H_
+#endif  // PAXOSSTORE_TESTS_SIM_CHECK_LISTED_HISTORIES_H_
