@@ -44,10 +44,6 @@ BAD = {
         ("sim/a.cc", "std::shuffle(a.begin(), a.end(), r);\n", 1),
         ("sim/a.cc", "size_t h = std::hash<int>()(3);\n", 1),
     ],
-    "class-size": [
-        ("core/a.cc", "int a;\nclass A {\n" + "".join(f"  int F{i}(int a = {{}});\n" for i in range(26)) + "};\n", 2),
-        ("sim/a.cc", "class A : public B {\n" + "".join(f"  std::map<int, int> f{i}_;\n" for i in range(16)) + "};\n", 1),
-    ],
     "state-owner": [
         ("core/replica/repair/a.cc", "int a;\nvoid f() { object.engine.copying.reset(); }\n", 2),
         ("core/replica/a.cc", "bool b = object->engine.has_data;\n", 1),
@@ -102,9 +98,12 @@ BAD = {
         ("core/a.h", "// No directive at all.\n", 1),
     ],
     "header-comment": [("core/a.h", "#ifndef PAXOSSTORE_CORE_A_H_\n", 1)],
-    "file-length": [("core/a.cc", "\n" * 501, 500), ("tools/script", "\n" * 501, 500)],
-    "folder-readme": [("core/a.cc", "int a;\n", 1)],
-    "planted-sources": [("core/CMakeLists.txt", "\npaxosstore_library(core_a PLANTED\n  PLANTED_SOURCES a.cc)\n", 2)],
+    "function-length": [
+        ("core/a.cc", "namespace {\nvoid f() {\n  if (a) {\n" + "    g({});\n" * 81 + "  }\n}\n}\n", 2),
+        ("sim/a.h", "class A {\n  int f() { return 1; }\n  auto g() const -> int {\n" + "\n" * 81 + "  }\n};\n", 3),
+        ("net/a.cc", "A::A()\n    : a_{1} {\n" + "\n" * 81 + "}\n", 2),
+    ],
+    "folder-readme": [("core/a.cc", "int a;\n", 1), ("net/a/b/c.cc", "int a;\n", 1)],
     "joined-names": [
         ("core/a.cc", "namespace {\n\nint Of(int a) { return a; }\nconstexpr int kMax = 1;\n\n}  // namespace\n", 4),
         ("core/a.cc", "namespace {\n\nstruct Item {};\n\n}  // namespace\n", 3),
@@ -158,8 +157,7 @@ GOOD = {
         "}\n"
     ),
     "storage/posix/a.cc": "#include <fcntl.h>\n\n#include <thread>\n\nint f = ::open(nullptr, 0);\n",
-    "core/CMakeLists.txt": "paxosstore_library(core_a PLANTED SOURCES plain.cc PLANTED_SOURCES bugs.cc LINK core_base)\n",
-    "core/plain.cc": '#include "core/base/planted_bug.h"\n',
+    "core/base/deep/long.cc": "struct A {\n" + "  int a;\n" * 600 + "};\n\nvoid f() {\n" + "  g();\n" * 80 + "}\n",
     "core/bugs.cc": '#include "core/base/planted_bug.h"\n\nbool wrong = PLANTED_BUG(kNone);\n',
     "net/loop.cc": '#include <chrono>\n\n#include "core/runtime/a.h"\n#include "storage/open.h"\n\ndouble rate;\n',
     "sim/a.cc": '#include <chrono>\n\n#include "storage/open.h"\n',
@@ -226,15 +224,6 @@ class LintTest(unittest.TestCase):
         self.write("core/log.h", header("core/log.h", "class Log {\n  absl::flat_hash_map<int, int> slots_;\n};\n"))
         self.write("core/log_scan.cc", "void Log::Scan() {\n  for (auto& slot : slots_) Use(slot);\n}\n")
         self.assertEqual([f.path for f in self.findings(only="hashed-iteration")], ["core/log_scan.cc"])
-
-    def test_a_bug_in_a_header_is_planted_in_who_includes_it(self):
-        self.write("core/CMakeLists.txt", "paxosstore_library(core_a PLANTED SOURCES a.cc b.cc)\n")
-        self.write("core/group.h", header("core/group.h", "inline bool half() { return PLANTED_BUG(kHalf); }\n"))
-        self.write("core/through.h", header("core/through.h", '#include "core/group.h"\n'))
-        self.write("core/a.cc", '#include "core/through.h"\n')
-        self.write("core/b.cc", "int b;\n")
-        found = self.findings(only="planted-sources")
-        self.assertEqual([f.message for f in found], ["a.cc of core_a differs with the bugs planted"])
 
     def test_a_header_that_needs_another_does_not_stand_alone(self):
         self.write("core/a.h", header("core/a.h", "std::string name;\n"))

@@ -4,6 +4,6 @@ ALL is what tools/lint runs. To add a rule, write it in one of the files here, a
 tests/tools/lint_test.py; the test fails for a rule that has no case there.
 """
 
-from lint_rules import catalogues, classes, files, formatting, hashed, includes, joined, owners, planted, seam
+from lint_rules import catalogues, files, formatting, hashed, includes, joined, owners, seam
 
-ALL = seam.RULES + hashed.RULES + includes.RULES + files.RULES + classes.RULES + planted.RULES + joined.RULES + catalogues.RULES + owners.RULES + formatting.RULES
+ALL = seam.RULES + hashed.RULES + includes.RULES + files.RULES + joined.RULES + catalogues.RULES + owners.RULES + formatting.RULES

@@ -1,11 +1,11 @@
-"""Rules for whole files: header guards, opening comments, length, READMEs, and markers of unfinished work."""
+"""Rules for whole files: header guards, opening comments, long functions, READMEs, and markers of unfinished work."""
 
 import os
 import re
 
-from lint_rules.tree import Finding
+from lint_rules.tree import Finding, line_of
 
-LINES_MAX = 500
+FUNCTION_LINES_MAX = 80
 _TEXT = (".h", ".cc", ".py", ".sh", ".cmake", ".proto", ".def")
 
 
@@ -39,28 +39,45 @@ class HeaderComment:
                               "open with a comment above the guard: what this is, its place, its invariants")
 
 
-class FileLength:
-    name = "file-length"
-    about = f"no file is longer than {LINES_MAX} lines"
+class FunctionLength:
+    name = "function-length"
+    about = f"no body of a C++ function outside tests/ is longer than {FUNCTION_LINES_MAX} lines"
+    # Matches a brace. The group is set if the brace follows parameters or member initialisers.
+    _brace = re.compile(r"([)}](?:\s*(?:const|noexcept|override|final|mutable|&))*(?:\s*->[^;{}()]+)?\s*)?\{|\}")
 
     def check(self, tree):
-        for path in tree.files:
-            if path.endswith(_TEXT) or (path.startswith("tools/") and "." not in path):
-                lines = tree.text(path).count("\n")
-                if lines > LINES_MAX:
-                    yield Finding(path, LINES_MAX, self.name, f"has {lines} lines",
-                                  "find the idea in it that deserves a file of its own")
+        for path in tree.cpp():
+            if path.startswith("tests/"):
+                continue
+            code = tree.code(path)
+            for begin, end in self._bodies(code):
+                if (lines := code.count("\n", begin, end) - 1) > FUNCTION_LINES_MAX:
+                    yield Finding(path, line_of(code, begin), self.name, f"the function has {lines} lines",
+                                  "move its steps into functions whose names say what they do")
+
+    def _bodies(self, code):
+        """Yields the positions (begin, end) of the body of each function that is not inside another."""
+        begin = depth = 0
+        for brace in self._brace.finditer(code):
+            if depth and brace[0].startswith("}"):
+                depth -= 1
+                if depth == 0:
+                    yield begin, brace.start()
+            if brace[0].endswith("{") and (depth or brace[1]):
+                begin = begin if depth else brace.end()
+                depth += 1
 
 
 class FolderReadme:
     name = "folder-readme"
-    about = "each folder with C++ sources outside tests/ has a README.md"
+    about = "each folder with C++ sources outside tests/ has a README.md, down to the second level"
 
     def check(self, tree):
-        first_source = {os.path.dirname(path): path for path in reversed(tree.cpp()) if not path.startswith("tests/")}
+        first_source = {"/".join(path.split("/")[:-1][:2]): path for path in reversed(tree.cpp())
+                        if not path.startswith("tests/")}
         for folder, path in first_source.items():
             if os.path.join(folder, "README.md") not in tree.files:
-                yield Finding(path, 1, self.name, "is in a folder without a README.md",
+                yield Finding(path, 1, self.name, f"{folder} has no README.md",
                               "say in a few lines what lives there, what it may include, and where to start")
 
 
@@ -78,4 +95,4 @@ class Unfinished:
                         yield Finding(path, number, self.name, f"says {mark.group(1)}", "do it, or open an issue")
 
 
-RULES = [HeaderGuard(), HeaderComment(), FileLength(), FolderReadme(), Unfinished()]
+RULES = [HeaderGuard(), HeaderComment(), FunctionLength(), FolderReadme(), Unfinished()]
