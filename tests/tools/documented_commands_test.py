@@ -179,12 +179,10 @@ class Documents(unittest.TestCase):
         self.assertIn(f" {bugs} planted bugs", readme)
         self.assertIn(f" {re.search(r'[(]([0-9]+)[)] seeds', help_of('tools/run'))[1]} seeds in the simulator", readme)
 
-    def test_a_campaign_runs_the_program_that_the_readme_names(self):
+    def test_a_campaign_needs_no_other_program(self):
         with tempfile.TemporaryDirectory() as folder:
             shutil.copy(os.path.join(BIN, "paxsim"), folder)
             code, said = shell("./paxsim campaign steady --seeds 1", folder)
-            self.assertEqual((code, "paxsim_planted" in said), (2, True), said)
-            code, said = shell("./paxsim campaign steady --seeds 1 --plain --canary 0", folder)
             self.assertEqual(code, 0, said)
 
 

@@ -14,7 +14,7 @@ FROM debian:12-slim
 RUN apt-get update \
     && apt-get install -y --no-install-recommends libabsl20220623 libboost-context1.81.0 libcrypt1 libfuse3-3 libhiredis0.14 libisal2 libjemalloc2 liblz4-1 libnghttp2-14 libprotobuf32 libsodium23 libssl3 libspdlog1.10 libstdc++6 libzstd1 \
     && rm -rf /var/lib/apt/lists/*
-COPY --from=build /paxosstore/build/dev/bin/paxsim /paxosstore/build/dev/bin/paxsim_planted /usr/local/bin/
+COPY --from=build /paxosstore/build/dev/bin/paxsim /usr/local/bin/
 COPY --from=build /paxosstore/scenarios /paxosstore/scenarios
 # A campaign of `scenarios` means the folder here, whatever the shell.
 WORKDIR /paxosstore

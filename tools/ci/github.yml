@@ -132,7 +132,7 @@ jobs:
       - run: tools/ci/build dev paxsim
       - name: Pack
         # Artifacts forget who may be executed; a tar does not.
-        run: tar -czf paxsim.tar.gz build/dev/bin/paxsim build/dev/bin/paxsim_planted
+        run: tar -czf paxsim.tar.gz build/dev/bin/paxsim
       - uses: actions/upload-artifact@v7
         with:
           name: paxsim

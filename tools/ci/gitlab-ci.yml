@@ -44,7 +44,6 @@ build:
   artifacts:
     paths:
       - build/dev/bin/paxsim
-      - build/dev/bin/paxsim_planted
       - build/before
     expire_in: 2 days
 

@@ -166,7 +166,9 @@ class Packages(unittest.TestCase):
         as_user("paxsim campaign scenarios --seeds 2")
         as_user("mkdir scenarios")  # A folder of the user does not hide the installed scenarios.
         as_user("paxsim campaign --seeds 9 --rerun 3 --out passing")
-        report = as_user("paxsim campaign crashes --bug PromiseNotSynced --seeds 200 --fail-fast --shrink 0s --out /tmp/failing", code=1)
+        # The clients of this scenario give up before any answer can arrive.
+        machine.run("""echo 'workload { latency: "60s" attempt_timeout: "1us" mix: "get 1" }' >/tmp/hopeless.textproto""")
+        report = as_user("paxsim campaign /tmp/hopeless.textproto --seeds 2 --fail-fast --shrink 0s --out /tmp/failing", code=1)
         commands = re.findall(r"\S*paxsim\S* (?:run|replay) .*", report)
         self.assertTrue(commands, report)
         for command in commands:

@@ -45,3 +45,7 @@ set_tests_properties(paxsim_planted_bugs_page_test PROPERTIES LABELS scenario TI
 add_test(NAME paxsim_debugging_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/debugging_test.sh" $<TARGET_FILE:paxsim>
   "${CMAKE_CXX_COMPILER}" WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
 set_tests_properties(paxsim_debugging_test PROPERTIES LABELS scenario TIMEOUT ${SECONDS_300})
+
+add_test(NAME release_build_test CONFIGURATIONS Nightly WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}"
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/release_build_test.sh" $<TARGET_FILE:paxsim>)
+set_tests_properties(release_build_test PROPERTIES LABELS "nightly;tools" RUN_SERIAL ON TIMEOUT ${SECONDS_1800})

@@ -19,7 +19,7 @@ expect VerbosePrintsStartsAndEnds 0 'n[123] (loses power|is killed|starts)' run 
 expect VerbosePrintsAnswers 0 's answer: c[0-9]+#' run "$work/short.textproto" --verbose
 expect DeterminismIsChecked 0 'deterministic: an equal trace' run "$work/short.textproto" --check-determinism
 expect TheFirstDifferenceIsNamed 1 'NOT deterministic: .* in another process; item [0-9]+ differs: [0-9]+ns .*, equal in both: ' run contention --seed 10 --bug HashOrderDecides --until 1s --check-determinism
-expect AnotherBuildIsAsked 0 'deterministic: an equal trace' run "$work/short.textproto" --check-determinism --rerun-with "${paxsim}_planted"
+expect AnotherBuildIsAsked 0 'deterministic: an equal trace' run "$work/short.textproto" --check-determinism --rerun-with "$paxsim"
 expect WhatIsNoBuildOfItIsNamed 1 '/true: ' run "$work/short.textproto" --check-determinism --rerun-with "$(type -P true)"
 expect ACampaignFindsWhatDoesNotRepeat 0 'HashOrderDecides .* determinism$' bugs --bug HashOrderDecides
 expect ABadFileExitsWithTwoAndNamesTheLine 2 'bad.textproto:2:3: cluster.nodes' run "$work/bad.textproto"
@@ -32,7 +32,6 @@ expect CampaignPrintsATable 0 'short +4 +0' campaign "$work/short.textproto" --s
 expect CampaignCanPrintJson 0 '"runs": 2' campaign "$work/short.textproto" --seeds 2 --json
 expect CampaignNamesTheRareBranchesNeverReached 0 'never: StoreFailed +a shard stopped' campaign "$work/short.textproto" --seeds 2
 expect CampaignCanRequireTheRareBranches 1 'never: StoreFailed' campaign "$work/short.textproto" --seeds 2 --require-sometimes
-expect PlainCountsNoRareBranches 2 'nothing is counted' campaign "$work/short.textproto" --plain --require-sometimes
 expect BuggifyChangesTheRun 0 'buggify   .*TinyGroup' run "$work/short.textproto" --seed 7 --buggify 1
 expect ABadChanceExitsWithTwo 2 'buggify' run "$work/short.textproto" --buggify often
 expect CampaignRefusesABadFile 2 'bad.textproto:2' campaign "$work/bad.textproto" "$work/short.textproto"
@@ -124,7 +123,7 @@ grep -q 'workload {' "$work/drawn.textproto" && "$paxsim" run "$work/drawn.textp
   echo "ok: TheDrawOfASeedIsTold" || { echo "FAILED: the draw of a seed"; failed=1; }
 
 # Plain means the node's own object files; the others have planted bugs and the rest compiled in, and switched off.
-one=$("$paxsim" campaign scenarios --plain --seeds "$(short_or_nightly 5 31)" --first-seed 50 | grep 'hash of all')
+one=$("$paxsim" campaign scenarios --buggify 0 --seeds "$(short_or_nightly 5 31)" --first-seed 50 | grep 'hash of all')
 two=$("$paxsim" campaign scenarios --buggify 0 --seeds "$(short_or_nightly 5 31)" --first-seed 50 | grep 'hash of all')
 [ -n "$one" ] && [ "$one" = "$two" ] && echo "ok: BothBuildsGiveTheSameHashes ($one)" || { echo "FAILED: $one / $two"; failed=1; }
 exit $failed

@@ -9,7 +9,7 @@ expect ABadTimeIsRefused 2 '--time: ' shrink "$file" --time soon
 # gdb delivers the signal at a fixed place. LeakSanitizer cannot run under a debugger, and would change the exit code.
 rm "$file"
 ASAN_OPTIONS=detect_leaks=0 gdb -batch -ex 'tbreak paxsim::Minimise' -ex run -ex 'signal SIGINT' -ex 'quit $_exitcode' \
-  --args "${paxsim}_planted" "${shrink[@]}" >"$work/output" 2>&1
+  --args "$paxsim" "${shrink[@]}" >"$work/output" 2>&1
 [ $? = 130 ] && grep -q 'not finished' "$work/output"
 report CtrlCEndsShrinking $? "no exit code 130"
 expect AndKeepsTheBestCase 1 'bit for bit' replay "$file"
@@ -34,7 +34,7 @@ expect NeighboursCanBeLeftOut 0 'No neighbours' replay "$work/early" --neighbour
 sed 's/AcceptNotSynced/OfALaterCommit/' "$file" >"$work/later"
 expect BisectSkipsWhatThisCommitCannotRun 125 'OfALaterCommit' replay "$work/later"
 
-debug=(debug "$file" --binary "${paxsim}_planted" --batch)
+debug=(debug "$file" --binary "$paxsim" --batch)
 expect GdbStopsBeforeAnEventAndAtTheViolation 0 '^#.* at .*core/replica/' "${debug[@]}" --event 5 --ex paxsim-violation --ex backtrace
 grep -q 'Stopped before event 5\.' "$work/output"
 report AndSaysSo $? "no stop before event 5"

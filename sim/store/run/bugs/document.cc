@@ -11,7 +11,7 @@ namespace {
 constexpr const char* kDocumentHead =
     R"(# Planted bugs
 
-A planted bug is a deliberate mistake in this code, which only the simulation build contains.
+A planted bug is a deliberate mistake in this code, which only test builds contain.
 `core/base/planted_bugs.def` lists them. This page shows which of them the stock campaign (`paxsim campaign`, with all
 built-in scenarios) finds within at most 3,000 seeds. The authors of the simulator knew these bugs, so expect a lower
 share for unknown ones.

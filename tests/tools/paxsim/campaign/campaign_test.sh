@@ -168,7 +168,7 @@ expect ACampaignIsNotComparedWithItself 2 'this campaign itself' campaign "$work
 
 "$paxsim" campaign "${scenarios[@]}" --seeds 8 --canary 0 --rerun 2 --out "$work/twice" >/dev/null 2>&1
 holds EveryScenarioIsRepeated test "$(grep '"rerun":true' "$work/twice/results.jsonl" | grep -o '"scenario":"[^"]*"' | sort -u | wc -l)" -eq 2
-printf '#!/bin/sh\n"%s" "$@"; echo a leak; exit 23\n' "${paxsim}_planted" >"$work/leaky" && chmod +x "$work/leaky"
+printf '#!/bin/sh\n"%s" "$@"; echo a leak; exit 23\n' "$paxsim" >"$work/leaky" && chmod +x "$work/leaky"
 expect TheSecondRunHasToPassToo 1 'check-determinism --rerun-with' campaign "$work/calm.textproto" --seeds 1 --canary 0 --rerun 1 --rerun-with "$work/leaky"
 "$paxsim" campaign "${scenarios[@]}" --seeds 4 --canary 0 --shard 1/2 --out "$work/extended" >/dev/null 2>&1
 "$paxsim" campaign "${scenarios[@]}" --seeds 12 --canary 0 --shard 2/2 --out "$work/extended" >/dev/null 2>&1
@@ -204,7 +204,6 @@ expect ItsFileReplays 1 'bit for bit' replay "$work/bug/calm-1.failure.textproto
 expect AndItsCommandToo 1 'durable before visible' $(sed -n 's/.*"replay": "[^ ]* \(run .*\)".*/\1/p' "$work/bug/summary.json" | head -1)
 holds ThePictureMarksIt grep -q 'durable before visible' "$work/bug/calm-1.html"
 expect AnUnknownBugIsRefused 2 'no planted bug is called Nosuch' campaign --bug Nosuch
-expect ThePlainProgramHasNone 2 'contains no planted bugs' campaign --bug AcceptNotSynced --plain
 
 # --- canaries
 
@@ -212,16 +211,10 @@ expect CanariesAreFound 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --see
 holds ByOraclesOfTheSimulator python3 -c "import json
 canaries = json.load(open('$work/canaries/summary.json'))['canaries']
 assert canaries['runs'] > $(short_or_nightly 9 60) and canaries['found'] > $(short_or_nightly 3 45), canaries"
-expect ThePlainProgramAsksItsSibling 0 'canaries: [0-9]+ of' campaign "${scenarios[@]}" --plain --seeds 16 --canary 2 --out "$work/plain"
-holds WhichFindsThem python3 -c "import json
-canaries = json.load(open('$work/plain/summary.json'))['canaries']
-assert canaries['runs'] > 3 and canaries['found'] > 1, canaries"
-# One whose oracles see nothing: the build with the bugs says of each run that it passed.
-mkdir "$work/blind"
-ln "$paxsim" "$work/blind/paxsim" 2>/dev/null || cp "$paxsim" "$work/blind/paxsim"
-printf '#!/bin/sh\nexit 0\n' >"$work/blind/paxsim_planted"
-chmod +x "$work/blind/paxsim_planted"
-"$work/blind/paxsim" campaign "$work/calm.textproto" --plain --rerun 0 --seeds 40 --canary 2 --out "$work/unseen" >"$work/blind.txt" 2>&1
+# Canaries run in ./scenarios/everything.textproto. This one has no faults and no writes, so it does not show their bugs.
+mkdir -p "$work/blind/scenarios"
+printf 'phases { faults: "10ms" grace: "500ms" calm: "200ms" }\nworkload { mix: "get 1" }\n' >"$work/blind/scenarios/everything.textproto"
+env -C "$work/blind" "$paxsim" campaign "$work/calm.textproto" --rerun 0 --seeds 40 --canary 2 --out "$work/unseen" >"$work/blind.txt" 2>&1
 holds ABlindCampaignIsRed test $? -eq 1
 holds AndSaysWhy grep -q "canaries not found" "$work/blind.txt"
 holds ThoughNothingFailed grep -q '"failures": \[\]' "$work/unseen/summary.json"
