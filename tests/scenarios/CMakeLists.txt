@@ -1,5 +1,5 @@
 paxosstore_test(scenarios_test
-  SOURCES chance_test.cc documents_test.cc failure_file_test.cc incidents_test.cc loader_test.cc old_names_test.cc
+  SOURCES chance_test.cc documents_test.cc failure_file_test.cc incidents_test.cc loader_test.cc old_names_test.cc oracle_list_test.cc
     schedule_file_test.cc fault_table_test.cc writer_test.cc
   LIBRARIES scenarios LABELS unit TIMEOUT ${SECONDS_600})
 

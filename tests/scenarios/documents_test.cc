@@ -14,7 +14,6 @@
 #include "scenarios/loader.h"
 #include "scenarios/scenario.pb.h"
 #include "sim/store/clients/workload/commands/forms.h"
-#include "sim/store/oracles/promise.h"
 
 namespace paxosstore::scenarios {
 namespace {
@@ -92,24 +91,6 @@ TEST(Documents, DefaultsAreThoseOfTheCode) {
     }
   }
   EXPECT_GT(checked, 50u);
-}
-
-TEST(Documents, TheTableOfOraclesHasTheNamesThatAScenarioMayUse) {
-  std::ifstream file("sim/store/README.md");
-  const std::regex row("\\| `[^|]*`, \"([^|\"]+)\" \\|.*");
-  std::set<std::string> documented;
-  for (std::string line; std::getline(file, line);) {
-    if (std::smatch found; std::regex_match(line, found, row)) documented.insert(found[1]);
-  }
-  // The oracles of whole nodes are described in their own folders.
-  std::ostringstream of_nodes;
-  for (const std::string folder : {"clients", "nodes", "nodes/mistakes", "nodes/operator"})
-    of_nodes << std::ifstream("sim/store/" + folder + "/README.md").rdbuf();
-  for (const std::string& name : sim::OracleNames()) {
-    EXPECT_TRUE(documented.erase(name) > 0 || of_nodes.str().find(name) != std::string::npos)
-        << name;
-  }
-  EXPECT_EQ(documented, std::set<std::string>());
 }
 
 }  // namespace

@@ -54,7 +54,10 @@ class JoinedNames:
             if os.path.basename(path) != "CMakeLists.txt":
                 continue
             for target in _TARGET.finditer(tree.text(path)):
-                yield from self._of(tree, target.group(1), self._sources(path, target.group(2)))
+                sources = self._sources(path, target.group(2))
+                if "GLOB sources" in tree.text(path):
+                    sources = [file for file in tree.files if file.endswith(".cc") and os.path.dirname(file) == os.path.dirname(path)]
+                yield from self._of(tree, target.group(1), sources)
 
     @staticmethod
     def _sources(path, words):

@@ -159,7 +159,7 @@ std::string ReplicaText(sim::World& world, NodeId node, ShardId shard) {
   sim::ReplicaHost& host = world.host(node, shard);
   Platter platter(host.disk(), world.options().store);
   std::string text;
-  for (const sim::ObjectTrack& object : world.watch().ledger().objects()) {
+  for (const sim::ObjectTrack& object : world.oracles().ledger().objects()) {
     if (world.placement().ShardOfObject(object.name) != shard) continue;
     text += ObjectText(host, platter, object.name);
   }

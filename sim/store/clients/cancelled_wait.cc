@@ -6,7 +6,7 @@
 
 #include "core/replica/requests/change_watch.h"
 #include "core/replica/requests/requests.h"
-#include "sim/store/shards/fault_free.h"
+#include "sim/store/oracles/fault_free.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -38,7 +38,7 @@ Instant MajorityHealthyFrom(World& world, NodeId node, const std::string& object
   bool needs_all = false;
   for (const NodeId holder : world.HoldersOf(object)) {
     times.push_back(healthy_from(holder));
-    needs_all |= world.HostOf(holder, object).HasLostData();
+    needs_all |= world.replica(holder, object).HasLostData();
   }
   std::ranges::sort(times);
   return std::max(healthy_from(node), needs_all ? times.back() : times[times.size() / 2]);
@@ -139,7 +139,7 @@ bool CancelledWait::IsCancellation(const Result& result) const {
 std::optional<Duration> CancelledWait::IsolationBound() const {
   World& world = client_->world();
   const auto& groups =
-      world.watch().ledger().Of(client_->NameOf(target_.handle.object)).members.configurations;
+      world.oracles().ledger().Of(client_->NameOf(target_.handle.object)).members.configurations;
   if (std::ranges::any_of(groups, [](const auto& group) { return group.size() == 1; })) {
     return std::nullopt;
   }

@@ -15,6 +15,7 @@
 #include "sim/store/clients/workload/client_cuts.h"
 #include "sim/store/clients/workload/lua_clients.h"
 #include "sim/store/oracles/pipeline_order.h"
+#include "sim/store/oracles/right_to_stall.h"
 #include "sim/store/oracles/transactions.h"
 #include "sim/store/shards/planned_stops.h"
 
@@ -288,7 +289,7 @@ void ShardCall::Reply(uint32_t attempt, bool is_duplicate, Result result) {
   const NodeId from = At(attempt).node;
   if (group_.observer != nullptr && !is_duplicate) group_.observer->OnReply(At(attempt).id, result);
   if (result.outcome == Outcome::kOk) {
-    world_.watch().OnAnswer(from, object(), result.version);
+    world_.oracles().OnAnswer(from, object(), result.version);
   }
   if (is_duplicate) return;
   if (wait_ != nullptr) wait_->OnReply(result);

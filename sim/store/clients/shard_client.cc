@@ -6,7 +6,7 @@
 
 #include "core/model/command_table.h"
 #include "sim/store/clients/client_pool.h"
-#include "sim/store/shards/fault_free.h"
+#include "sim/store/oracles/fault_free.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -228,7 +228,7 @@ std::vector<uint32_t> ShardClient::List(const ScriptedOperation& operation) {
   const ShardId shard = world_->placement().ShardOfObject(NameOf(operation.object));
   ReplicaHost& host = world_->host(operation.node, shard);
   std::vector<uint32_t> objects = ObjectsOfShard(*world_, shard);
-  const ListedShard truth(&world_->watch().ledger(), objects);
+  const ListedShard truth(&world_->oracles().ledger(), objects);
   RandomStream random = draws().At(purposes::kCommand, operation.number, 2);
   const uint32_t page_size = 1u << random.Below(6);
   const bool by_place = random.Below(2) == 0;

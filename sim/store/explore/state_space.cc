@@ -105,7 +105,8 @@ StateSpace::StateSpace(const SmallWorldLimits* limits)
           OrdersFrom(limits->changes() > 0 ? limits->replicas : limits->writers + limits->readers,
                      limits->replicas)),
       judge_([] { return Moment(); }),
-      watch_(&judge_, &no_history_, limits->MembersIn(0).count()) {
+      oracles_(&judge_, &no_history_, limits->MembersIn(0).count()) {
+  oracles_.Enable(Needs::kVotes);
   for (ReplicaIndex i = 0; i < limits->replicas; ++i) {
     SmallReplica replica(limits, i);
     StateWords words;
@@ -114,10 +115,11 @@ StateSpace::StateSpace(const SmallWorldLimits* limits)
     first_.replicas[i] = replicas_.Number(words.words(), replica);
   }
   first_.messages = sets_.Number({}, {});
-  watch_.ledger().Of(kObject).members.handovers[0] = limits->ConfigurationOf(0).HandoverOf(kObject);
+  oracles_.ledger().Of(kObject).members.handovers[0] =
+      limits->ConfigurationOf(0).HandoverOf(kObject);
   StateWords words;
-  Append(watch_.ledger().Of(kObject), limits->replicas, &words);
-  first_.history = histories_.Number(words.words(), watch_.ledger().Of(kObject));
+  Append(oracles_.ledger().Of(kObject), limits->replicas, &words);
+  first_.history = histories_.Number(words.words(), oracles_.ledger().Of(kObject));
 }
 
 // --- possible moves
@@ -427,15 +429,15 @@ uint32_t StateSpace::Judge(uint32_t history, const Reaction& reaction,
   const std::pair known(history, reaction.number);
   if (const auto at = judged_.find(known); at != judged_.end()) return at->second;
   if (judge_.failed()) judge_ = sim::Judge([] { return Moment(); });
-  ObjectTrack& track = watch_.ledger().Of(kObject);
+  ObjectTrack& track = oracles_.ledger().Of(kObject);
   track = histories_.items[history];
   for (const SmallReplica::Told& one : reaction.output.told) {
     if (const auto* report = std::get_if<Report>(&one)) {
-      Tell(watch_, *report);
+      Tell(oracles_, *report);
     } else if (const auto* counts = std::get_if<SmallReplica::CountsBy>(&one)) {
-      watch_.OnMembers(counts->node, track, limits_->ConfigurationOf(counts->configuration));
+      oracles_.OnMembers(counts->node, track, limits_->ConfigurationOf(counts->configuration));
     } else {
-      watch_.OnForgotten(std::get<SmallReplica::Forgotten>(one).node, track);
+      oracles_.OnForgotten(std::get<SmallReplica::Forgotten>(one).node, track);
     }
   }
   StateWords words;

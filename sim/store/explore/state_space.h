@@ -24,7 +24,8 @@
 #include "absl/functional/function_ref.h"
 #include "sim/store/explore/small_replica.h"
 #include "sim/store/library.h"
-#include "sim/store/oracles/watch.h"
+#include "sim/store/model/history/history.h"
+#include "sim/store/oracles/oracles.h"
 
 namespace paxosstore::sim {
 
@@ -211,7 +212,7 @@ class StateSpace {
   std::vector<std::vector<uint32_t>> exchanged_;
   sim::Judge judge_;
   History no_history_{0};
-  Watch watch_;
+  Oracles oracles_;
   State first_;
 };
 

@@ -1,108 +1,105 @@
-#include "sim/store/oracles/chosen_agreement.h"
-
-#include <algorithm>
-#include <optional>
-#include <string>
+// Oracle "one chosen value". It sees the durable state of all nodes.
+//
+// A value is chosen once a quorum of replicas has durably accepted it at one ballot, whether or not
+// any replica knows that. A quorum is normally a majority. A unanimous ballot needs all replicas,
+// and a handover needs a majority of both the old and the new members. No other value may ever be
+// chosen for that entry. Whatever a replica learns, recovers or sends as chosen must be exactly
+// this value. A replica also breaks the promise if it treats an entry as chosen before a quorum has
+// durably accepted it, even if it turns out to be right.
+#include "sim/store/oracles/oracle.h"
 
 namespace paxosstore::sim {
 namespace {
 
-std::string Place(const ObjectTrack& object, EntryId entry) {
+std::string EntryInWords(const ObjectTrack& object, EntryId entry) {
   return object.name + " entry " + ToString(entry) + ": ";
 }
 
-bool HasVoted(const AcceptTrack& accept, NodeId node) {
-  return ((accept.durable_nodes | accept.replaced_nodes) >> IndexOf(node) & 1) != 0;
-}
+class ChosenAgreement final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kVotes;
+  using Oracle::Oracle;
 
-// Returns the first configuration in which the votes for `accept` form a quorum, if any. A vote
-// counts in the configuration in which it was given, and in later ones. After the configuration in
-// which a value was chosen, a vote counts only while it is still on disk, because the outvoted
-// replicas may be a majority in a later configuration.
-std::optional<uint16_t> FirstWithQuorum(const ObjectTrack& object, EntryId entry,
-                                        const EntryTrack& track, const AcceptTrack& accept) {
-  for (uint16_t id = 0; id < object.members.configurations.size(); ++id) {
-    const auto has_voted = [&](NodeId node) {
-      const size_t i = IndexOf(node);
-      if (!HasVoted(accept, node) || accept.since[i] > id) return false;
-      if (!track.chosen || id <= track.chosen_in) return true;
-      return object.nodes[i].held_chosen + 1 == entry.value() &&
-             object.nodes[i].held_accept == accept.ballot;
-    };
-    if (object.members.IsQuorum(id, has_voted)) return id;
+  void OnQuorum(const ObjectTrack& object, EntryId entry, const AcceptTrack& accept) override {
+    const EntryTrack& track = object.At(entry);
+    if (!track.chosen) return;
+    Fail(EntryInWords(object, entry) + "value " + ToString(track.chosen_id) +
+         " was chosen, and now a majority of platters hold value " + ToString(accept.id) +
+         " at ballot " + ToString(accept.ballot));
   }
-  return std::nullopt;
-}
 
-// A unanimous ballot needs every member of the configuration that it names.
-std::optional<uint16_t> WithAllVotes(const ObjectTrack& object, const AcceptTrack& accept) {
-  const size_t id = ConfigurationOf(accept.ballot).value();
-  if (id >= object.members.configurations.size()) return std::nullopt;
-  const bool all = std::ranges::all_of(object.members.configurations[id],
-                                       [&](NodeId node) { return HasVoted(accept, node); });
-  return all ? std::optional(static_cast<uint16_t>(id)) : std::nullopt;
-}
+  void OnTakenAsChosen(NodeId node, const ObjectTrack& object, EntryId entry,
+                       const ValueStamp& stamp, std::string_view how) override {
+    const EntryTrack& track = object.At(entry);
+    CheckId(object, entry, track, node, stamp.id, how);
+    if (!track.content_seen || track.digest == stamp.digest) return;
+    Fail(EntryInWords(object, entry) + "node " + ToString(node) + " " + std::string(how) +
+         " value " + ToString(stamp.id) + " with different contents" +
+         ExpectedAndSeen("digest " + std::to_string(track.digest),
+                         "digest " + std::to_string(stamp.digest)));
+  }
+
+  // A record can state that the highest accept of the entry before it is chosen.
+  void OnDurable(NodeId node, const ObjectTrack& object, const EntryRecord& record) override {
+    const bool is_vote =
+        record.kind == EntryRecord::Kind::kPromise || record.kind == EntryRecord::Kind::kAccept;
+    if (!is_vote || !record.previous_is_chosen) return;
+    const EntryId entry = record.entry.Previous();
+    const EntryTrack& track = object.At(entry);
+    const AcceptTrack* last = nullptr;
+    for (const AcceptTrack& accept : track.accepts) {
+      const bool held = (accept.durable_nodes >> IndexOf(node) & 1) != 0;
+      if (held && (last == nullptr || last->ballot < accept.ballot)) last = &accept;
+    }
+    if (last == nullptr) {
+      Fail(object.name + " entry " + ToString(entry) + ": node " + ToString(node) +
+           " stores its accept as chosen, but holds none");
+      return;
+    }
+    CheckId(object, entry, track, node, last->id, "stores");
+  }
+
+  void OnPaxosMessage(NodeId from, NodeId, const ObjectTrack& object,
+                      const PaxosMessage& message) override {
+    if (message.chosen.has_value()) CheckSent(from, object, *message.chosen);
+  }
+
+  void OnReadReply(NodeId from, const ObjectTrack& object, const ReadReply& reply) override {
+    if (reply.newer.has_value()) CheckSent(from, object, *reply.newer);
+  }
+
+ private:
+  void CheckId(const ObjectTrack& object, EntryId entry, const EntryTrack& track, NodeId node,
+               ProposalId id, std::string_view how) {
+    if (track.chosen && track.chosen_id == id) return;
+    const std::string who = "node " + ToString(node) + " " + std::string(how) + " value " +
+                            ToString(id) + " as chosen, but ";
+    Fail(EntryInWords(object, entry) + who +
+         (track.chosen ? "value " + ToString(track.chosen_id) + " is"
+                       : "no majority of platters holds any value"));
+  }
+
+  void CheckSent(NodeId from, const ObjectTrack& object, const SentChosen& chosen) {
+    if (chosen.entry.value() == 0) return;
+    const EntryTrack& track = object.At(chosen.entry);
+    if (chosen.value != nullptr) {
+      CheckId(object, chosen.entry, track, from, chosen.value->id, "sends");
+    }
+    if (chosen.ballot.IsNone()) return;
+    const AcceptTrack* accept = track.Find(chosen.ballot);
+    if (accept == nullptr) {
+      Fail(object.name + " entry " + ToString(chosen.entry) + ": node " + ToString(from) +
+           " sends ballot " + ToString(chosen.ballot) +
+           " as chosen, at which nothing was accepted");
+      return;
+    }
+    CheckId(object, chosen.entry, track, from, accept->id, "sends");
+  }
+};
+STORE_ORACLE(ChosenAgreement, "one chosen value",
+             "Once a majority of disks durably hold a value of an entry, accepted at one ballot, "
+             "that value is chosen. No other value is ever chosen there, and no replica treats the "
+             "entry as chosen earlier.");
 
 }  // namespace
-
-void ChosenAgreement::OnDurableAccept(const ObjectTrack& object, EntryId entry, EntryTrack& track,
-                                      NodeId node, AcceptTrack& accept) {
-  const size_t index = IndexOf(node);
-  if ((accept.durable_nodes >> index & 1) == 0)
-    accept.since[index] = object.members.counts_by[index];
-  accept.durable_nodes |= static_cast<uint16_t>(1u << index);
-  Count(object, entry, track, accept);
-}
-
-void ChosenAgreement::OnNewMembers(ObjectTrack& object) {
-  for (size_t i = 0; i < object.entries.size(); ++i) {
-    EntryTrack& track = object.entries[i];
-    for (const AcceptTrack& accept : track.accepts) Count(object, EntryId(i + 1), track, accept);
-  }
-}
-
-void ChosenAgreement::Count(const ObjectTrack& object, EntryId entry, EntryTrack& track,
-                            const AcceptTrack& accept) {
-  if (track.chosen && track.chosen_id == accept.id) return;
-  const std::optional<uint16_t> configuration = accept.ballot.IsUnanimous()
-                                                    ? WithAllVotes(object, accept)
-                                                    : FirstWithQuorum(object, entry, track, accept);
-  if (!configuration.has_value()) return;
-  if (!track.chosen) {
-    track.chosen = true;
-    track.chosen_in = *configuration;
-    track.chosen_id = accept.id;
-    track.chosen_at = accept.ballot;
-    if (on_chosen_) on_chosen_(object, entry, track);
-  } else {
-    judge_->Fail(kName, Place(object, entry) + "value " + ToString(track.chosen_id) +
-                            " was chosen, and now a majority of platters hold value " +
-                            ToString(accept.id) + " at ballot " + ToString(accept.ballot));
-  }
-}
-
-void ChosenAgreement::OnClaimId(const ObjectTrack& object, EntryId entry, const EntryTrack& track,
-                                NodeId node, ProposalId id, std::string_view how) {
-  if (track.chosen && track.chosen_id == id) return;
-  const std::string who = "node " + ToString(node) + " " + std::string(how) + " value " +
-                          ToString(id) + " as chosen, but ";
-  judge_->Fail(kName, Place(object, entry) + who +
-                          (track.chosen ? "value " + ToString(track.chosen_id) + " is"
-                                        : "no majority of platters holds any value"));
-}
-
-void ChosenAgreement::OnClaim(const ObjectTrack& object, EntryId entry, EntryTrack& track,
-                              NodeId node, const ValueStamp& stamp, std::string_view how) {
-  OnClaimId(object, entry, track, node, stamp.id, how);
-  if (!track.content_seen) {
-    track.content_seen = true;
-    track.digest = stamp.digest;
-  } else if (track.digest != stamp.digest) {
-    judge_->Fail(kName, Place(object, entry) + "node " + ToString(node) + " " + std::string(how) +
-                            " value " + ToString(stamp.id) + " with different contents" +
-                            ExpectedAndSeen("digest " + std::to_string(track.digest),
-                                            "digest " + std::to_string(stamp.digest)));
-  }
-}
-
 }  // namespace paxosstore::sim

@@ -1,17 +1,20 @@
-#include "sim/store/oracles/chosen_kept.h"
-
+// Oracle "chosen never forgotten": every majority includes a node that still knows a chosen value.
+//
+// "One chosen value" counts platters that have ever held an accept. This oracle looks at what they
+// hold now. When a node comes back with less than it had, it checks the nodes that hold neither the
+// newest chosen value (at the ballot at which it was chosen, or above) nor anything newer. There
+// must be too few of them for a majority, because a majority could choose another value. Nodes that
+// do not come back do not vote. Neither does a node that knows that the object is recovering, until
+// it votes again.
+//
+// This is weaker than "promises monotone", which no single node may break. It reports when one disk
+// too many has forgotten.
 #include <algorithm>
-#include <string>
-#include <utility>
+
+#include "sim/store/oracles/oracle.h"
 
 namespace paxosstore::sim {
 namespace {
-
-void Advance(NodeTrack& node, uint64_t chosen) {
-  if (chosen <= node.held_chosen) return;
-  node.held_chosen = chosen;
-  node.held_accept = {};
-}
 
 bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
   if (node.held_chosen >= entry) return true;
@@ -21,51 +24,32 @@ bool Holds(const NodeTrack& node, uint64_t entry, const EntryTrack& track) {
           (node.held_accept.IsOrdinary() && node.held_accept > track.chosen_at));
 }
 
-}  // namespace
+class ChosenKept final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kVotes;
+  using Oracle::Oracle;
 
-void ChosenKept::OnDurable(ObjectTrack& object, NodeId id, const EntryRecord& record) {
-  NodeTrack& node = object.nodes[IndexOf(id)];
-  if (record.kind == EntryRecord::Kind::kRemoved) {
-    node.held_chosen = 0;
-    node.held_accept = {};
-    node.recovering = false;
-    return Check(object, id, "removes the object");
+  void OnVotersChange(NodeId node, const ObjectTrack& object, const char* occasion) override {
+    const uint64_t entry = object.NewestChosen();
+    if (entry == 0) return;
+    const EntryTrack& track = object.entries[entry - 1];
+    const auto votes_without_it = [&](NodeId replica) {
+      const NodeTrack& one = object.nodes[IndexOf(replica)];
+      return !one.recovering && !one.fenced && !Holds(one, entry, track);
+    };
+    if (!object.members.IsQuorum(object.members.configurations.size() - 1, votes_without_it))
+      return;
+    const auto without = std::ranges::count_if(object.members.newest(), votes_without_it);
+    Fail(object.name + " entry " + std::to_string(entry) + ": node " + ToString(node) + " " +
+         occasion + " at version " + std::to_string(object.nodes[IndexOf(node)].held_chosen) +
+         ", and " + std::to_string(without) + " of " +
+         std::to_string(object.members.newest().size()) + " nodes do not hold value " +
+         ToString(track.chosen_id) + ", which was chosen");
   }
-  if (record.kind == EntryRecord::Kind::kChosen) return Advance(node, record.entry.value());
-  Advance(node, record.entry.value() - 1);
-  const bool current = node.held_chosen + 1 == record.entry.value();
-  if (current && record.kind == EntryRecord::Kind::kAccept) node.held_accept = record.accepted;
-  if (std::exchange(node.recovering, false)) Check(object, id, "is back");
-}
+};
+STORE_ORACLE(ChosenKept, "chosen never forgotten",
+             "A chosen value stays on enough disks that every later majority includes one of them. "
+             "The nodes that restart without it can never choose another value.");
 
-void ChosenKept::OnRecovered(ObjectTrack& object, NodeId node, const LogState& state) {
-  NodeTrack& back = object.nodes[IndexOf(node)];
-  back.held_chosen = state.chosen.value();
-  back.held_accept = state.pending.accepted;
-  back.recovering = state.recovering;
-  Check(object, node, "is back");
-}
-
-void ChosenKept::OnNewMembers(const ObjectTrack& object, NodeId node) {
-  Check(object, node, "changes the members");
-}
-
-void ChosenKept::Check(const ObjectTrack& object, NodeId back, const char* occasion) {
-  const uint64_t entry = object.NewestChosen();
-  if (entry == 0) return;
-  const EntryTrack& track = object.entries[entry - 1];
-  const auto votes_without_it = [&](NodeId replica) {
-    const NodeTrack& node = object.nodes[IndexOf(replica)];
-    return !node.recovering && !node.fenced && !Holds(node, entry, track);
-  };
-  if (!object.members.IsQuorum(object.members.configurations.size() - 1, votes_without_it)) return;
-  const auto without = std::ranges::count_if(object.members.newest(), votes_without_it);
-  judge_->Fail(
-      kName, object.name + " entry " + std::to_string(entry) + ": node " + ToString(back) + " " +
-                 occasion + " at version " +
-                 std::to_string(object.nodes[IndexOf(back)].held_chosen) + ", and " +
-                 std::to_string(without) + " of " + std::to_string(object.members.newest().size()) +
-                 " nodes do not hold value " + ToString(track.chosen_id) + ", which was chosen");
-}
-
+}  // namespace
 }  // namespace paxosstore::sim

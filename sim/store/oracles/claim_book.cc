@@ -5,31 +5,19 @@
 
 namespace paxosstore::sim {
 
-ClaimBook::ClaimBook(Judge* judge, Ledger* ledger, const Placement* placement, ShardId shard)
-    : judge_(judge),
-      ledger_(ledger),
+ClaimBook::ClaimBook(Ledger* ledger, const Placement* placement, ShardId shard)
+    : ledger_(ledger),
       placement_(placement),
       shard_(shard),
       known_{placement->InitialMembersOf(shard)},
       nodes_(ledger->nodes()) {}
 
-void ClaimBook::Fail(const char* oracle, NodeId node, const std::string& what) const {
-  const auto was_lied_to = [](const NodeClaims& one) { return one.facts->DiskHasLied(); };
-  if (exempt_ || std::ranges::any_of(nodes_, was_lied_to)) return;
-  FailAlways(oracle, node, what);
-}
-
-void ClaimBook::FailAlways(const char* oracle, NodeId node, const std::string& what) const {
-  judge_->Fail(oracle, "n" + ToString(node) + "/s" + ToString(shard_) + " " + what);
-}
-
-ObjectClaims& ClaimBook::Of(std::string_view object) {
-  const auto found = by_name_.find(absl::string_view(object.data(), object.size()));
-  if (found != by_name_.end()) return *found->second;
-  const ObjectTrack& track = ledger_->Of(object);
+ObjectClaims& ClaimBook::Of(const ObjectTrack& track) {
+  if (by_index_.size() <= track.index) by_index_.resize(track.index + 1);
+  if (by_index_[track.index] != nullptr) return *by_index_[track.index];
   ObjectClaims& added = objects_.emplace_back();
-  added.in_ledger = static_cast<size_t>(&track - ledger_->objects().data());
-  by_name_.emplace(track.name, &added);
+  added.in_ledger = track.index;
+  by_index_[track.index] = &added;
   by_slot_[track.slot].push_back(&added);
   return added;
 }
@@ -40,6 +28,10 @@ const std::vector<ObjectClaims*>& ClaimBook::SlotOf(const ObjectClaims& object) 
 
 void ClaimBook::CountBy(NodeId node, const Configuration& configuration) {
   if (configuration.id.value() == known_.size()) known_.push_back(configuration);
+  CHECK_MSG(configuration.id <= newest() &&
+                ToString(known_[configuration.id.value()]) == ToString(configuration),
+            "node " + ToString(node) + " is the only node that uses the configuration " +
+                ToString(configuration));
   NodeClaims& claims = Of(node);
   claims.counts_by = configuration.id;
   claims.newest_known = std::max(claims.newest_known, configuration.id);

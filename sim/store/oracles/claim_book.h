@@ -1,6 +1,6 @@
 // The record of the claims that the replicas of one shard have made during a run. A claim is a
 // statement of a replica about its own state, such as "I have voted" or "I have rejoined". The
-// oracles of claims.h share this record. What the disks really hold is in the ledger (ledger.h).
+// oracles share this record. What the disks really hold is in the ledger (ledger.h).
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_CLAIM_BOOK_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_CLAIM_BOOK_H_
 
@@ -15,7 +15,6 @@
 #include <string_view>
 #include <vector>
 
-#include "absl/container/flat_hash_map.h"
 #include "boost/container/flat_map.hpp"
 #include "core/cluster/placement.h"
 #include "core/messages/message.h"
@@ -27,28 +26,6 @@ namespace paxosstore::sim {
 
 // A set of nodes, in which bit IndexOf(node) stands for `node`.
 using NodeMask = std::bitset<kNodesMax>;
-
-// An interface through which oracles query the true state of one replica's disk and process.
-class ReplicaFacts {
- public:
-  // Returns the replica's durable Generations (its record of data losses and of the members), or
-  // nullopt if the disk is damaged.
-  virtual std::optional<Generations> StoredGenerations() const = 0;
-  // Returns the sequence number of the last log record that is durable on the replica's disk.
-  virtual uint64_t StoredLogEnd() const = 0;
-  // Returns the log entry up to which the storage engine has flushed the object's data to disk,
-  // even if the engine has not reported that yet. Returns 0 if nothing is known to be flushed.
-  virtual EntryId FlushedElements(std::string_view /*object*/) const { return EntryId(); }
-  // Whether the disk has neither been damaged nor returned an error.
-  virtual bool DiskIsSound() const = 0;
-  // Whether the disk has ever confirmed a write or a sync that it did not perform correctly.
-  virtual bool DiskHasLied() const = 0;
-  // Whether the replica's own statistics say that it lacks data of at least one object.
-  virtual bool ReportsMissingData() const = 0;
-
- protected:
-  ~ReplicaFacts() = default;
-};
 
 // A Paxos promise, and possibly an accept, that a replica has sent to another replica.
 struct ShownVote {
@@ -101,7 +78,6 @@ struct ObjectClaims {
 
 // What the replica on one node has reported about the shard as a whole.
 struct NodeClaims {
-  const ReplicaFacts* facts = nullptr;
   // The number of times that the replica's store has been opened.
   uint64_t life = 0;
   ConfigurationId counts_by;
@@ -128,22 +104,18 @@ struct NodeClaims {
 class ClaimBook {
  public:
   // Creates an empty record for `shard`. All pointers must outlive it.
-  ClaimBook(Judge* judge, Ledger* ledger, const Placement* placement, ShardId shard);
+  ClaimBook(Ledger* ledger, const Placement* placement, ShardId shard);
 
-  // Reports that `node` has violated `oracle`; `what` describes how. Does nothing if a replica may
-  // have lost data without knowing it (see Exempt and ReplicaFacts::DiskHasLied).
-  void Fail(const char* oracle, NodeId node, const std::string& what) const;
-  // Reports that `node` has violated `oracle`. Unlike Fail, it does so even if a replica may have
-  // lost data without knowing it.
-  void FailAlways(const char* oracle, NodeId node, const std::string& what) const;
-  // Disables Fail for the rest of the run. Call it if a replica may have lost data without knowing
-  // it, because its statements may then be false without a bug.
+  // Disables Oracle::FailClaim for the rest of the run. Call it if a replica may have lost data
+  // without knowing it, because its statements may then be false without a bug.
   void Exempt() { exempt_ = true; }
+  bool exempt() const { return exempt_; }
 
   NodeClaims& Of(NodeId node) { return nodes_[IndexOf(node)]; }
   // Returns the record of `object`, and creates it if necessary. The reference stays valid as long
   // as the book does.
-  ObjectClaims& Of(std::string_view object);
+  ObjectClaims& Of(const ObjectTrack& object);
+  ObjectClaims& Of(std::string_view object) { return Of(ledger_->Of(object)); }
   std::deque<ObjectClaims>& objects() { return objects_; }
   // Returns the known objects in the same hash slot as `object`, including `object` itself.
   const std::vector<ObjectClaims*>& SlotOf(const ObjectClaims& object);
@@ -160,13 +132,13 @@ class ClaimBook {
   const Configuration& ConfigurationOf(NodeId node) { return known_[Of(node).counts_by.value()]; }
   // Returns the newest configuration that any node has used for quorums.
   ConfigurationId newest() const { return known_.back().id; }
+  const std::vector<Configuration>& configurations() const { return known_; }
   // Returns one membership history for each range of hash slots that have always been on the same
   // nodes. A history covers the configurations 0 to `last`, and then `next` if that is not null.
   std::vector<MembersTrack> HistoriesUpTo(ConfigurationId last,
                                           const Configuration* next = nullptr) const;
 
  private:
-  Judge* const judge_;
   Ledger* const ledger_;
   const Placement* const placement_;
   const ShardId shard_;
@@ -175,8 +147,8 @@ class ClaimBook {
   std::vector<Configuration> known_;
   std::vector<NodeClaims> nodes_;
   std::deque<ObjectClaims> objects_;
-  // Maps an object's name to its element of `objects_`. Never iterated, as its order is random.
-  absl::flat_hash_map<std::string, ObjectClaims*> by_name_;
+  // The elements of `objects_` by ObjectTrack::index. It is null for all other objects.
+  std::vector<ObjectClaims*> by_index_;
   std::map<uint32_t, std::vector<ObjectClaims*>> by_slot_;
 };
 

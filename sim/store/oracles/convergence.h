@@ -10,6 +10,7 @@
 #include "core/base/ids.h"
 #include "core/paxoslog/entry_store.h"
 #include "core/replica/shard.h"
+#include "sim/store/oracles/observed_cluster.h"
 #include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
@@ -17,14 +18,6 @@ namespace paxosstore::sim {
 ORACLE_PROMISE(kConvergenceName, "replicas converge",
                "Once the faults are over and the clients have stopped, all replicas reach the same "
                "version and value of each object, and no entry stays pending.");
-
-// The state of an object at one replica.
-struct ReplicaState {
-  NodeId node;
-  LogState log;
-  // The object's data (its elements) in the replica's storage engine.
-  Shard::Elements held;
-};
 
 // Compares one object at all replicas, which may be in any order. Returns the difference as text,
 // or nullopt if there is none. An engine that is behind its log counts as a difference.

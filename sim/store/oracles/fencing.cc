@@ -7,10 +7,9 @@
 // 3. No two disks of a node vote under one generation.
 #include <map>
 #include <tuple>
-#include <variant>
 
 #include "core/cluster/members_object.h"
-#include "sim/store/oracles/monitors.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -31,68 +30,65 @@ bool IsVote(const Message& message) {
   return std::holds_alternative<UnchangedBundle>(message.body);
 }
 
-class FencingMonitor final : public Monitor {
+class FencingRules final : public Oracle {
  public:
-  explicit FencingMonitor(World* world) : world_(*world) {}
+  using Oracle::Oracle;
 
   // The sender's generation is checked before the receiver handles the message. The message may
   // complete a change of members that fences this generation, and the receiver may then still
   // reply.
   void OnDeliver(const Hop& hop, const Message& message) override {
-    const ReplicaHost& host = world_.host(hop.to, hop.shard);
+    const ObservedReplica& host = cluster().replica(hop.to, hop.shard);
     was_discarded_ = host.shard() != nullptr && IsAboutObjects(message) &&
                      message.generation < host.entries().generations().Of(hop.from);
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
     if (IsVote(message)) CheckDisk(hop, message);
-    const Message* const request = world_.RepliedTo(hop);
-    const ReplicaHost& host = world_.host(hop.from, hop.shard);
+    const Message* const request = cluster().RepliedTo(hop);
+    const ObservedReplica& host = cluster().replica(hop.from, hop.shard);
     if (request == nullptr || host.shard() == nullptr) return;
     if (std::holds_alternative<RejoinReply>(message.body) && HasVotedForChange(hop, message))
-      FailSend(world_, kFencingName, hop, "may be about to get new members, but answers", message);
+      FailSend(hop, "may be about to get new members, but answers", message);
     if (!IsAboutObjects(*request) || !IsAboutObjects(message)) return;
     // A commit notice may leave at the end of any turn, so it does not count as an answer.
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     if (paxos != nullptr && paxos->entry == EntryId()) return;
-    if (was_discarded_)
-      FailSend(world_, kFencingName, hop, "answers a generation that it has discarded", message);
+    if (was_discarded_) FailSend(hop, "answers a generation that it has discarded", message);
   }
 
  private:
   void CheckDisk(const Hop& hop, const Message& vote) {
-    const uint32_t disk = world_.host(hop.from, hop.shard).disk_number();
+    const uint32_t disk = cluster().replica(hop.from, hop.shard).disk_number();
     const uint32_t owner =
         disks_.try_emplace({hop.from, hop.shard, vote.generation}, disk).first->second;
     // Generations are unique only if repair is enabled and a majority of the disks is undamaged.
-    if (owner == disk || !world_.options().store.repair || !world_.majority_undamaged()) return;
-    FailSend(world_, kFencingName, hop,
+    if (owner == disk || !cluster().options().store.repair || !cluster().majority_undamaged())
+      return;
+    FailSend(hop,
              "votes with its disk " + std::to_string(disk) + " under generation " +
                  ToString(vote.generation) + ", which belongs to its disk " + std::to_string(owner),
              vote);
   }
 
   bool HasVotedForChange(const Hop& hop, const Message& message) {
-    ReplicaHost& host = world_.host(hop.from, hop.shard);
-    const std::string name = MembersObjectOf(world_.placement(), hop.shard);
+    ObservedReplica& host = cluster().replica(hop.from, hop.shard);
+    const std::string name = MembersObjectOf(cluster().placement(), hop.shard);
     if (!host.shard()->configuration().Holds(hop.from, name)) return false;
     const DiskModel::QuietReads quiet(&host.disk());
     const std::optional<Configuration> voted =
-        ConfigurationIn(host.replica().Inspect(name).pending.value);
+        ConfigurationIn(host.process().Inspect(name).pending.value);
     return voted.has_value() && voted->id > message.configuration;
   }
 
-  World& world_;
   // The number of the disk that has voted first under each generation of each replica.
   std::map<std::tuple<NodeId, ShardId, Generation>, uint32_t> disks_;
   // True if the last delivered message came from a generation that its receiver had discarded.
   bool was_discarded_ = false;
 };
+STORE_ORACLE(FencingRules, "old generations are fenced",
+             "No replica counts a message that another replica sent before it lost its disk, and "
+             "no two disks vote under one generation.");
 
 }  // namespace
-
-std::unique_ptr<Monitor> MakeFencingMonitor(World* world) {
-  return std::make_unique<FencingMonitor>(world);
-}
-
 }  // namespace paxosstore::sim

@@ -9,13 +9,10 @@
 // 6. Some seconds after the last fault, writes begin at the preferred replica again.
 #include <algorithm>
 #include <map>
-#include <optional>
-#include <tuple>
-#include <variant>
 
-#include "sim/store/oracles/monitors.h"
-#include "sim/store/oracles/requests_end.h"
-#include "sim/store/shards/fault_free.h"
+#include "core/replica/context/shard_options.h"
+#include "sim/store/oracles/fault_free.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -34,15 +31,16 @@ constexpr uint32_t kIntervalsMax = 3;
 constexpr uint64_t kSmallRequestBytes = 16 << 10;
 constexpr Duration kLookForWaitsEvery = Milliseconds(50);
 
-class ForwardingMonitor final : public Monitor {
+class ForwardingRules final : public Oracle {
  public:
-  explicit ForwardingMonitor(World* world) : world_(*world) {}
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
 
   void OnStart(NodeId node) override { nodes_.erase(node); }
 
   void OnSend(const Hop& hop, const Message& message) override {
     Node& node = nodes_[hop.from];
-    if (world_.now() >= node.next_look) CheckWaits(hop.from, node);
+    if (Now() >= node.next_look) CheckWaits(hop.from, node);
     if (const auto* reply = std::get_if<ForwardReply>(&message.body); reply && reply->ticket) {
       node.sessions[hop.shard] = reply->ticket->session;
       owes_ticket_ = false;
@@ -55,7 +53,7 @@ class ForwardingMonitor final : public Monitor {
       CheckNotStopping(hop, message);
       if (MayWrite(query->request)) CheckPreferred(hop, query->request);
       if (may_repeat && BytesOf(query->request) <= kSmallRequestBytes)
-        node.unanswered[key] = {hop.to, world_.now(), MayWrite(query->request), query->request.id,
+        node.unanswered[key] = {hop.to, Now(), MayWrite(query->request), query->request.id,
                                 query->request.object};
       return;
     }
@@ -67,7 +65,7 @@ class ForwardingMonitor final : public Monitor {
   void OnDeliver(const Hop& hop, const Message& message) override {
     if (const auto* reply = std::get_if<ForwardReply>(&message.body)) {
       Node& node = nodes_[hop.to];
-      node.heard_at[{hop.shard, hop.from}] = world_.now();
+      node.heard_at[{hop.shard, hop.from}] = Now();
       node.unanswered.erase({hop.shard, reply->round / kAttemptsMax});
     }
     const auto* query = std::get_if<ForwardQuery>(&message.body);
@@ -90,7 +88,7 @@ class ForwardingMonitor final : public Monitor {
     Instant interval_from;
     uint32_t intervals = 0;
   };
-  // The state that the monitor keeps for the current process of a node.
+  // The state that the oracle keeps for the current process of a node.
   struct Node {
     std::map<std::pair<ShardId, uint64_t>, Attempt> unanswered;  // by the number of the request
     std::map<std::pair<ShardId, NodeId>, Instant> heard_at;
@@ -105,44 +103,43 @@ class ForwardingMonitor final : public Monitor {
     const uint64_t session = query.ticket->session;
     if (session == 0 || session == nodes_[hop.to].sessions[hop.shard]) return;
     owes_ticket_ = true;
-    world_.AfterEvent([this, node = hop.to, id = query.request.id, object = query.request.object] {
+    cluster().AfterEvent([this, node = hop.to, id = query.request.id,
+                          object = query.request.object] {
       if (!owes_ticket_) return;
-      world_.judge().Fail(kForwardingName,
-                          "n" + ToString(node) +
-                              " handles a write that was sent to an earlier process: " +
-                              RequestInWords(id, object));
+      Fail("n" + ToString(node) +
+           " handles a write that was sent to an earlier process: " + RequestInWords(id, object));
     });
   }
 
   void CheckHolder(const Hop& hop, const Message& message, const ForwardQuery& query) {
-    const Message* const cause = world_.delivered();
+    const Message* const cause = cluster().delivered();
     const auto* reply = cause == nullptr ? nullptr : std::get_if<ForwardReply>(&cause->body);
     if (reply == nullptr || reply->result.outcome != Outcome::kRefused || reply->ticket ||
         reply->round + 1 != query.round) {
       return;
     }
-    const Configuration members = world_.host(hop.from, hop.shard).replica().standing().members;
+    const Configuration members =
+        cluster().replica(hop.from, hop.shard).process().standing().members;
     if (!members.Holds(hop.to, query.request.object))
-      FailSend(world_, kForwardingName, hop, "knows that the object has moved, but asks", message);
+      FailSend(hop, "knows that the object has moved, but asks", message);
   }
 
   void CheckNotStopping(const Hop& hop, const Message& message) {
-    if (!world_.host(hop.to, hop.shard).stopping()) return;
+    if (!cluster().replica(hop.to, hop.shard).stopping()) return;
     std::optional<Instant>& since = nodes_[hop.to].stopping_since;
-    if (!since.has_value()) since = world_.now();
+    if (!since.has_value()) since = Now();
     // The rule needs a replica that has never failed. The sender may believe that all others are
     // still stopping, and then it has no better choice.
     const auto is_steady = [&](NodeId node) {
-      return node != hop.from && !world_.health().HealthyFrom(node).has_value();
+      return node != hop.from && !cluster().health().HealthyFrom(node).has_value();
     };
     const std::string& object = std::get<ForwardQuery>(message.body).request.object;
-    if (world_.now() - *since > LongestRoundTrip(world_.options()) &&
-        IsFaultFreeSince(world_, *since) &&
+    if (Now() - *since > LongestRoundTrip(cluster().options()) &&
+        IsFaultFreeSince(cluster(), *since) &&
         std::ranges::any_of(
-            world_.host(hop.from, hop.shard).replica().standing().members.HoldersOf(object),
+            cluster().replica(hop.from, hop.shard).process().standing().members.HoldersOf(object),
             is_steady)) {
-      FailSend(world_, kForwardingName, hop, "begins a request at a node that is stopping",
-               message);
+      FailSend(hop, "begins a request at a node that is stopping", message);
     }
   }
 
@@ -150,68 +147,63 @@ class ForwardingMonitor final : public Monitor {
   // if it has received nothing from the first replica for a round trip, and for at least a
   // millisecond.
   void CheckWasSilent(const Hop& hop, const Message& message, const Attempt& first) {
-    const WorldOptions& options = world_.options();
-    const Instant now = world_.now();
+    const WorldOptions& options = cluster().options();
+    const Instant now = Now();
     if (now - first.at >= std::min(kWriteTimeMin, options.shard.request_timeout / 8)) return;
     const Duration silence_min = std::max(Milliseconds(1), options.link.latency.base * 2) * 3 / 4;
     const Instant heard_at = nodes_[hop.from].heard_at[{hop.shard, first.to}];
     if (heard_at == Instant() || now - heard_at >= silence_min) return;
-    if (!IsUndisturbedSince(world_, first.at)) return;
-    FailSend(world_, kForwardingName, hop,
+    if (!IsUndisturbedSince(cluster(), first.at)) return;
+    FailSend(hop,
              "has just received a message from n" + ToString(first.to) + ", but repeats a write",
              message);
   }
 
   void CheckWaits(NodeId id, Node& node) {
-    node.next_look = world_.now() + kLookForWaitsEvery;
+    node.next_look = Now() + kLookForWaitsEvery;
     std::erase_if(node.unanswered, [&](const auto& one) {
       const Attempt& attempt = one.second;
-      const Duration waited = world_.now() - attempt.at;
-      if (waited <= world_.options().shard.request_timeout / 2) return false;
-      const NodeFault node_fault = world_.health().Among({id}, attempt.at);
+      const Duration waited = Now() - attempt.at;
+      if (waited <= cluster().options().shard.request_timeout / 2) return false;
+      const NodeFault node_fault = cluster().health().Among({id}, attempt.at);
       if (node_fault == NodeFault::kNone || node_fault == NodeFault::kBadLinks) {
-        world_.judge().Fail(kForwardingName, "n" + ToString(id) + " has waited for n" +
-                                                 ToString(attempt.to) + " for " + ToString(waited) +
-                                                 ", and has asked no other replica: " +
-                                                 RequestInWords(attempt.id, attempt.object));
+        Fail("n" + ToString(id) + " has waited for n" + ToString(attempt.to) + " for " +
+             ToString(waited) +
+             ", and has asked no other replica: " + RequestInWords(attempt.id, attempt.object));
       }
       return true;
     });
   }
 
   void CheckPreferred(const Hop& hop, const Request& request) {
-    const Configuration& members = world_.NewestOf(hop.shard);
+    const Configuration& members = cluster().NewestOf(hop.shard);
     if (members.changed()) return;
-    const NodeId preferred = world_.placement().PreferredReplica(request.object, members);
+    const NodeId preferred = cluster().placement().PreferredReplica(request.object, members);
     auto& avoided = nodes_[hop.from].avoided;
     if (hop.to == preferred) avoided.erase({hop.shard, preferred});
     // A node retries a failed replica only with a write that it could repeat elsewhere.
     if (hop.to == preferred || hop.from == preferred || request.id.first) return;
-    const Instant now = world_.now();
+    const Instant now = Now();
     const Avoidance fresh{now, now};
     Avoidance& avoidance = avoided.try_emplace({hop.shard, preferred}, fresh).first->second;
     if (now - avoidance.interval_from < kTrialInterval) return;
     avoidance.interval_from = now;
-    if (!IsUndisturbedSince(world_, avoidance.since - world_.options().shard.request_timeout)) {
+    if (!IsUndisturbedSince(cluster(),
+                            avoidance.since - cluster().options().shard.request_timeout)) {
       avoidance = fresh;
     } else if (++avoidance.intervals == kIntervalsMax) {
-      world_.judge().Fail(kForwardingName,
-                          "n" + ToString(hop.from) + " has avoided the preferred replica n" +
-                              ToString(preferred) + " for " + ToString(now - avoidance.since) +
-                              " without a fault");
+      Fail("n" + ToString(hop.from) + " has avoided the preferred replica n" + ToString(preferred) +
+           " for " + ToString(now - avoidance.since) + " without a fault");
     }
   }
 
-  World& world_;
   std::map<NodeId, Node> nodes_;
   // This is true while the receiver of a write for an earlier process has not rejected it.
   bool owes_ticket_ = false;
 };
+STORE_ORACLE(ForwardingRules, "forwarding rules",
+             "A forwarded request goes to a replica that can serve it, and is sent to another "
+             "replica in time if the first does not answer.");
 
 }  // namespace
-
-std::unique_ptr<Monitor> MakeForwardingMonitor(World* world) {
-  return std::make_unique<ForwardingMonitor>(world);
-}
-
 }  // namespace paxosstore::sim

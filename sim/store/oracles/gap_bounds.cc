@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/store/oracles/waits.h"
+#include "core/replica/context/shard_options.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -12,6 +12,10 @@ namespace {
 constexpr Duration kFixedWaitsLong = Milliseconds(960);
 // A read waits up to 5 ms before it asks more replicas, and a commit notice is delayed by 2 ms.
 constexpr Duration kFixedWaitsShort = Milliseconds(12);
+
+Duration LongestSample(const LatencyModel& model) {
+  return model.base + model.jitter + (model.tail.numerator > 0 ? model.tail_max : Duration());
+}
 
 }  // namespace
 
@@ -43,6 +47,43 @@ GapBounds BoundsOf(const Timing& timing) {
   // Each sync may have to wait for others, and for a new segment.
   bounds.idle = timing.round_trip * 10 + timing.sync * 48 + settings.backoff * 4 + kFixedWaitsShort;
   return bounds;
+}
+
+GapBounds GapBoundsOf(const WorldOptions& options) {
+  const LinkOptions& link = options.link;
+  const Duration reordered = link.reorder.numerator > 0 ? link.reorder_delay_max : Duration();
+  GapBounds bounds = BoundsOf(
+      {.round_trip = (LongestSample(link.latency) + reordered + options.between_regions) * 2,
+       .sync = LongestSample(options.disk.sync_latency),
+       .settings = options.shard,
+       .loses_messages = link.loss.numerator > 0});
+  bounds.full_pace = options.full_pace;
+  // Older binaries have stalls that the current one does not have.
+  if (options.guests != nullptr) bounds.idle.reset();
+  if (options.silence_max > Duration()) {
+    bounds.silence = options.silence_max;
+    bounds.request = options.silence_max * 2;
+  }
+  return bounds;
+}
+
+// A node's clock may run at up to twice or half the true rate; a request that waits for a stalled
+// disk still ends by its timer.
+Duration RequestBoundOf(const WorldOptions& options) {
+  return options.shard.request_timeout * 2 + Seconds(1);
+}
+
+bool AsksForNextPiece(const Message& message) {
+  const auto* const query = std::get_if<ForwardQuery>(&message.body);
+  return query != nullptr && query->fetch.has_value() && query->fetch->offset != 0 &&
+         query->fetch->offset != ForwardQuery::Fetch::kNoMore;
+}
+
+std::string RequestInWords(const RequestId& id, const std::string& object) {
+  const std::string name = id.client == ClientId()
+                               ? "a request"
+                               : "c" + ToString(id.client) + "#" + std::to_string(id.sequence);
+  return object.empty() ? name : name + " for " + object;
 }
 
 }  // namespace paxosstore::sim

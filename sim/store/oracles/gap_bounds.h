@@ -1,4 +1,4 @@
-// The time bounds of the oracle "no gap" (no_gap.h). They follow from the links, the disks and the
+// The time bounds of the oracle "no gap" (no_gap.cc). They follow from the links, the disks and the
 // settings of a run.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_GAP_BOUNDS_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_GAP_BOUNDS_H_
@@ -8,6 +8,7 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
 #include "core/runtime/runtime.h"
+#include "sim/store/shards/world_options.h"
 
 namespace paxosstore::sim {
 
@@ -28,7 +29,7 @@ struct GapBounds {
   // The longest time that one request may take, whatever the contention.
   Duration request;
   // The longest time for which a request may wait while no message shows progress on its object
-  // (waits.h). If nullopt, the oracle "no gap" checks neither such waits nor refused requests.
+  // (Waits). If nullopt, the oracle "no gap" checks neither such waits nor refused requests.
   std::optional<Duration> idle = {};
   // If true, most reads must finish within one round trip, and most writes within two and their
   // syncs.
@@ -38,6 +39,23 @@ struct GapBounds {
 
 // Computes the time bounds of the oracle "no gap" for a run with this timing.
 GapBounds BoundsOf(const Timing& timing);
+GapBounds GapBoundsOf(const WorldOptions& options);
+
+// Returns the longest time that a request may take, whatever the faults.
+Duration RequestBoundOf(const WorldOptions& options);
+
+// Returns true if a replica may ignore messages because too much data waits for its disk. Simulated
+// clients write far less than 4 MiB in the time of a sync.
+inline bool HasSmallBacklog(const ShardOptions& settings) {
+  return settings.backlog_bytes_max < 4 << 20;
+}
+
+// Returns true if `message` asks for a further piece of a large answer to a forwarded request,
+// which shows that the transfer makes progress.
+bool AsksForNextPiece(const Message& message);
+
+// Names a request in the message of a failure, as in "c3#17 for k2". Both parts may be unknown.
+std::string RequestInWords(const RequestId& id, const std::string& object);
 
 }  // namespace paxosstore::sim
 

@@ -4,6 +4,8 @@
 #include <optional>
 #include <variant>
 
+#include "core/replica/context/shard_options.h"
+
 namespace paxosstore::sim {
 namespace {
 

@@ -15,8 +15,8 @@
 #include "core/messages/message.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
+#include "sim/store/oracles/oracle.h"
 #include "sim/store/oracles/promise.h"
-#include "sim/store/oracles/traffic.h"
 
 namespace paxosstore::sim {
 

@@ -111,6 +111,7 @@ ObjectTrack& Ledger::Of(std::string_view object) {
   index_.emplace(std::string(object), objects_.size());
   ObjectTrack& added = objects_.emplace_back();
   added.name = std::string(object);
+  added.index = static_cast<uint32_t>(objects_.size() - 1);
   added.slot = SlotOfObject(object);
   if (IsDefaultObject(object)) {
     defaults_[added.slot] = objects_.size() - 1;

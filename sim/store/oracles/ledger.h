@@ -76,6 +76,9 @@ struct EntryTrack {
   std::optional<uint32_t> live_keys;
 
   AcceptTrack* Find(Ballot ballot);
+  const AcceptTrack* Find(Ballot ballot) const {
+    return const_cast<EntryTrack*>(this)->Find(ballot);
+  }
   // Returns the highest ballot at which `node` has durably accepted a value for this entry.
   Ballot DurableAccept(NodeId node) const;
 };
@@ -112,6 +115,7 @@ struct MembersTrack {
   // For each configuration, the two nodes between which the object is moving (the one that gives it
   // away and the one that gets it). The list is empty if the configuration has no joint quorum.
   std::vector<std::vector<NodeId>> handovers = {};
+  ShardId shard = {};
 
   const std::vector<NodeId>& newest() const { return configurations.back(); }
   void Add(std::vector<NodeId> holders, std::vector<NodeId> handover);
@@ -132,9 +136,12 @@ struct ObjectTrack {
   // The records of the object's log entries. Entry e is at index e-1.
   std::vector<EntryTrack> entries;
   std::array<NodeTrack, kNodesMax> nodes{};
+  uint32_t index = 0;  // the position in Ledger::objects
 
   // Returns the record of `entry`, and extends `entries` up to it if necessary.
   EntryTrack& At(EntryId entry);
+  // REQUIRES: the ledger has `entry`. It has every entry that an event of Oracle names.
+  const EntryTrack& At(EntryId entry) const { return entries.at(entry.value() - 1); }
   // Returns the newest chosen entry, or 0 if there is none.
   uint64_t NewestChosen() const;
 };

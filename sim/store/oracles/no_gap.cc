@@ -1,15 +1,368 @@
-#include "sim/store/oracles/no_gap.h"
-
+// Oracle "no gap": if a node and a majority of an object's replicas have been healthy for a while,
+// the node keeps answering, whatever happens to the other replicas. There are no leases and no
+// elections, so a fault elsewhere is no reason to wait.
+//
+// It checks these promises, with the bounds of gap_bounds.h:
+//
+//   - While a node has requests for a group of a shard, some answer comes within a bound. Each
+//     single request has a wider bound, since it may wait behind others.
+//   - No request waits for more than a few round trips while nothing happens to its object
+//     (see Waits).
+//   - No request is refused while there is room for it. If there is no room on the disks of a
+//     majority, a request that adds data is refused at once.
+//   - Where clients rarely compete, a scenario can demand that most answers take no longer than
+//     their round trips and syncs.
 #include <algorithm>
-#include <string>
+#include <bitset>
+#include <map>
+#include <set>
 #include <utility>
 
+#include "absl/container/node_hash_map.h"
+#include "core/cluster/placement.h"
 #include "core/paxos/group.h"
-#include "sim/store/oracles/requests_end.h"
-#include "sim/store/oracles/waits.h"
+#include "core/replica/context/shard_options.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
+
+struct WaitSummary {
+  // The longest time for which the request waited while no message showed progress on its object.
+  Duration idle;
+  // The number of open requests in the cluster at the start or at the end of this request,
+  // whichever is larger.
+  size_t crowd = 0;
+  // True if no other request for the same object was open at the same time.
+  bool alone = true;
+  // True if the request's node forwarded a request for the object while this one was open.
+  bool forwarded = false;
+};
+
+// Measures how long each request waits without a reason.
+//
+// Under contention a request has no fixed bound in round trips, because proposers back off for
+// random times. But the contention shows in the messages about its object: a new ballot, a claim of
+// the next entry, a piece of a copy. The time in which none of these occurs is *idle*. It is long
+// only if the store has forgotten the request, or leaves it to a time-out. Waiting for a
+// retransmission counts as idle, unless the store itself may have dropped the first message.
+class Waits {
+ public:
+  // The number of consecutive entries that other nodes may propose while a request waits. Further
+  // entries of other nodes no longer count as progress for that request.
+  static constexpr uint32_t kOvertakenMax = 8;
+
+  explicit Waits(const Timing& timing) : timing_(timing) {}
+
+  // Reports that `node` has received a request. Returns the ticket of the request.
+  uint64_t Begin(const std::string& object, NodeId node, Instant now);
+  // Reports that the request with this ticket was answered. Returns how it has waited.
+  WaitSummary End(uint64_t ticket, Instant now);
+  // Forgets the request with this ticket, for example because its process has ended.
+  void Drop(uint64_t ticket);
+  // Reports a sent message, which may show progress for the requests on its object.
+  void OnSend(NodeId from, const Message& message, Instant now);
+  // The number of open requests in the cluster.
+  size_t open() const { return waits_.size(); }
+  // Returns the last time that any node asked for a further piece of a large transfer (an answer or
+  // an object's data), or zero if none has.
+  Instant last_piece_at() const { return last_piece_at_; }
+  // The number of objects that requests or messages have named.
+  size_t objects() const { return objects_.size(); }
+
+ private:
+  struct Activity;
+  struct Wait {
+    Activity* object;
+    NodeId node;
+    // The time from which the request's wait counts as idle. It may lie in the future.
+    Instant idle_from;
+    uint32_t overtaken = 0;
+    WaitSummary summary;
+  };
+  struct Activity {
+    std::vector<Wait*> open;
+    // The ballots that proposers have sent for the object's last few entries.
+    std::vector<std::pair<EntryId, Ballot>> ballots;
+    EntryId entry;      // The highest entry for which a ballot was sent.
+    Instant opened_at;  // The time of the first ballot of `entry`.
+    Instant exempt_until;
+  };
+
+  void OnPaxos(NodeId from, const PaxosMessage& message, Instant now);
+  // Counts as progress on `object` that `node` has proposed `entries` new entries, or has ended a
+  // request if `entries` is 0. NodeId() stands for an unknown node.
+  void OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now);
+  // Reports a message with `bytes` bytes of the object's values. A large value justifies a wait.
+  void OnValues(Activity& object, size_t bytes, Instant now);
+  void OnForward(NodeId from, const ForwardQuery& query, Instant now);
+  // Allows the object's requests to wait for a retransmission without that counting as idle time.
+  void AllowResend(Activity& object, Instant now);
+  // Excludes the time from `from` to `until` from the idle time of the object's requests, or of one
+  // request.
+  static void Exempt(Activity& object, Instant from, Instant until);
+  static void Exempt(Wait& wait, Instant from, Instant until);
+
+  const Timing timing_;
+  absl::node_hash_map<std::string, Activity> objects_;
+  // The open requests, by the ticket that Begin has returned.
+  std::map<uint64_t, Wait> waits_;
+  uint64_t last_ticket_ = 0;
+  Instant last_piece_at_;
+};
+
+uint64_t Waits::Begin(const std::string& name, NodeId node, Instant now) {
+  Activity& object = objects_[name];
+  Wait& wait = waits_[++last_ticket_];
+  wait = {&object, node, std::max(now, object.exempt_until), 0, {}};
+  wait.summary.crowd = waits_.size();
+  object.open.push_back(&wait);
+  for (Wait* one : object.open) one->summary.alone &= object.open.size() == 1;
+  return last_ticket_;
+}
+
+WaitSummary Waits::End(uint64_t ticket, Instant now) {
+  Wait wait = waits_.at(ticket);
+  Exempt(wait, now, now);
+  wait.summary.crowd = std::max(wait.summary.crowd, waits_.size());
+  Drop(ticket);
+  OnTurn(*wait.object, wait.summary.forwarded ? NodeId() : wait.node, /*entries=*/0, now);
+  return wait.summary;
+}
+
+void Waits::Drop(uint64_t ticket) {
+  Wait& wait = waits_.at(ticket);
+  std::erase(wait.object->open, &wait);
+  waits_.erase(ticket);
+}
+
+void Waits::OnSend(NodeId from, const Message& message, Instant now) {
+  const Duration resend = timing_.settings.resend_after;
+  if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
+    OnPaxos(from, *paxos, now);
+  } else if (const auto* copy = std::get_if<ElementsQuery>(&message.body)) {
+    // The copy of an object may pause for `resend` before and after each piece.
+    Exempt(objects_[copy->object], now - resend, now + resend);
+    if (!copy->after.empty()) last_piece_at_ = now;
+    if (HasSmallBacklog(timing_.settings)) AllowResend(objects_[copy->object], now);
+  } else if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
+    OnForward(from, *query, now);
+    if (AsksForNextPiece(message)) last_piece_at_ = now;
+  } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
+    if (reply->newer.has_value())
+      OnValues(objects_[reply->object], ValueBytes(reply->newer->value), now);
+  }
+}
+
+void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
+  const ShardOptions& settings = timing_.settings;
+  Activity& object = objects_[message.object];
+  // The other replicas pause for a claim. If the claim fails, its sender also waits for twice that
+  // pause.
+  if (message.claim.has_value())
+    return Exempt(object, now, now + Microseconds(message.claim->pause_us) * 4);
+  OnValues(object, ValueBytes(message), now);
+  const Ballot ballot = message.accept_request.value_or(message.state).promised;
+  if (ballot.replica != from) return;
+  if (message.entry > object.entry) {
+    object.entry = message.entry;
+    object.opened_at = now;
+    std::erase_if(object.ballots,
+                  [&](const auto& old) { return old.first.Next().Next() < message.entry; });
+  }
+  // The wait for the first time-out has been measured by now. An entry that outlasts it, for
+  // example in an outage, has slower timers from then on.
+  if (now - object.opened_at >= settings.resend_after * 3 / 4) AllowResend(object, now);
+  if (std::ranges::count(object.ballots, std::pair(message.entry, ballot)) > 0) return;
+  const auto losses =
+      std::ranges::count(object.ballots, message.entry, &std::pair<EntryId, Ballot>::first);
+  object.ballots.emplace_back(message.entry, ballot);
+  if (losses == 0) return OnTurn(object, from, /*entries=*/1, now);
+  // Each lost ballot doubles the backoff. From the second loss on, a proposer that had to send a
+  // message again backs off for at least as long as it waited for that one.
+  Duration backoff = settings.backoff * (int64_t{1} << std::min<int64_t>(losses, 5));
+  if (losses > 1) {
+    backoff = std::max(backoff, settings.resend_after * (1 << std::min<int64_t>(losses, 4)));
+  }
+  Exempt(object, now, now + backoff * 2);
+}
+
+// A large value that was sent before, however long ago, is sent again only after a time-out.
+void Waits::OnValues(Activity& object, size_t bytes, Instant now) {
+  const bool is_large = bytes > timing_.settings.small_value_bytes_max;
+  if (is_large) Exempt(object, now - timing_.settings.resend_after * 4, now);
+  if (is_large || HasSmallBacklog(timing_.settings)) AllowResend(object, now);
+}
+
+void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
+  if (query.request.forward_id == 0) return;  // A probe or a watch belongs to no request.
+  if (!query.fetch.has_value()) {
+    for (Wait* wait : objects_[query.request.object].open)
+      wait->summary.forwarded |= wait->node == from;
+    return;
+  }
+  // A fetch names no object, and the fetches of a node may wait for each other.
+  for (auto& [ticket, wait] : waits_) {
+    if (wait.node == from && wait.summary.forwarded) Exempt(wait, now, now);
+  }
+}
+
+void Waits::OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now) {
+  for (Wait* wait : object.open) {
+    // A replica with a long backlog does not ask the others to leave the next entry to it.
+    const bool may_be_own = node == wait->node || node == NodeId() || wait->summary.forwarded ||
+                            HasSmallBacklog(timing_.settings);
+    wait->overtaken = may_be_own ? 0 : wait->overtaken + entries;
+    if (wait->overtaken <= kOvertakenMax) Exempt(*wait, now, now);
+  }
+}
+
+// The resend interval doubles each time, so it is no longer than all earlier ones together plus the
+// first. A backoff may be one and a half times as long.
+void Waits::AllowResend(Activity& object, Instant now) {
+  const Duration first = timing_.settings.resend_after;
+  const Duration interval = std::min(now - object.opened_at + first * 2, first * 16);
+  Exempt(object, now, now + interval * 2);
+}
+
+void Waits::Exempt(Activity& object, Instant from, Instant until) {
+  object.exempt_until = std::max(object.exempt_until, until);
+  for (Wait* wait : object.open) {
+    wait->overtaken = 0;
+    Exempt(*wait, from, until);
+  }
+}
+
+void Waits::Exempt(Wait& wait, Instant from, Instant until) {
+  wait.summary.idle = std::max(wait.summary.idle, from - wait.idle_from);
+  wait.idle_from = std::max(wait.idle_from, until);
+}
+
+class Answers;
+
+class NoGap final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kReplicas;
+  explicit NoGap(const Context& context);
+
+  // A change of members does not justify a gap.
+  void OnMembers(NodeId, ShardId shard, const Configuration& members) override;
+  void OnSend(const Hop& hop, const Message& message) override;
+  void OnRequest(const ServedCall& call, const Request& request) override;
+  void OnResult(const ServedCall& call, const Result& result) override;
+  void OnTick(ObservedReplica& self) override;
+  void OnProcessEnd(ObservedReplica& self) override;
+
+ private:
+  friend class Answers;
+
+  struct Holders {
+    SlotGroup group;
+    // The replica group need not serve before this time, because the nodes that had its slots
+    // before a change of members may have lacked a healthy majority.
+    Instant not_before;
+    // The time of the shard's last change of members, or zero if there was none.
+    Instant since;
+  };
+  const Holders& HoldersOf(ShardId shard, uint32_t slot) const;
+  // Returns the time from which a quorum of the replica group counts as healthy.
+  Instant MajorityFrom(const Holders& holders) const;
+  // For a replica group of four in which two nodes share a zone, returns the time from which both
+  // other nodes count as healthy. Returns Health::kForEver for any other group.
+  Instant OtherZonesFrom(const std::vector<NodeId>& members) const;
+  Instant FitFrom(NodeId node) const;
+  // Returns the time from which `node` must answer requests for the hash slot, because it and a
+  // quorum of the slot's replicas count as healthy. The time may lie in the future.
+  Instant OwesFrom(NodeId node, ShardId shard, uint32_t slot) const;
+  // Returns the time from which all nodes of the replica group count as healthy.
+  Instant AllFrom(const Holders& holders) const;
+  // Returns true if `node` must know by `now` that a majority of the replica group has full disks.
+  bool KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) const;
+  void Note(const Holders& holders, Instant since, const Latencies& more);
+
+  const Health* const health_ = &cluster().health();
+  const GapBounds bounds_ = cluster().bounds();
+  std::map<ShardId, ConfigurationId> newest_;
+  // The current replica groups of each shard, indexed by shard and then sorted by hash slot.
+  std::vector<std::vector<Holders>> holders_;
+  const std::map<NodeId, std::string>& zones_ = cluster().joint_zones();
+  Waits waits_{bounds_.timing};
+  Instant timed_out_at_;  // The last time that any request timed out, or zero if none has.
+  PerReplica<std::unique_ptr<Answers>> answers_;
+};
+
+// Checks that one shard of one node answers its requests in time. An
+// instance lives from one start of the node's process to its end.
+class Answers {
+ public:
+  // The size of the window for GapBounds::full_pace: at most half of this many consecutive reads,
+  // or writes, may take longer than their round trips and syncs explain.
+  static constexpr size_t kInARow = 32;
+  struct Asked {
+    Instant at;
+    bool writes = false;
+    // True if the request may block, wait behind an earlier request of its connection, or meet full
+    // queues. The latency of such a request is not checked.
+    bool waits = false;
+    // True if the request must be refused because a majority of the replicas has full disks.
+    bool lacks_room = false;
+    uint32_t slot = 0;
+    // The key in `streams_` of the request's replica group, which is the group's first hash slot.
+    uint32_t stream = 0;
+    // The number that identifies the request in Waits.
+    uint64_t ticket = 0;
+    RequestId id;
+    std::string object;
+    uint64_t connection = 0;
+  };
+
+  // Creates the checker for `shard` on `node`. `no_gap` must outlive it.
+  Answers(NoGap* no_gap, NodeId node, ShardId shard)
+      : no_gap_(no_gap), node_(node), shard_(shard) {}
+  ~Answers();
+  Answers(const Answers&) = delete;
+  Answers& operator=(const Answers&) = delete;
+
+  void Begin(const ServedCall& call, const Request& request);
+  void End(const ServedCall& call, const Result& result, Instant now);
+  // Fails if the node has open requests and has answered none for too long.
+  void Check(Instant now);
+
+ private:
+  // The state of this node's requests for one replica group.
+  struct Stream {
+    // The hash slot of each unanswered request.
+    std::multiset<uint32_t> open;
+    Instant silent_since;
+    // Whether the node has answered a request for the group. Nothing is checked before that,
+    // because a new cluster serves only after all of its nodes have connected.
+    bool has_answered = false;
+    // The time by which the nodes of a new cluster know that all of them vote. Idle times and
+    // refusals of earlier requests are not checked.
+    Instant started;
+    // Element 0 has a bit for each of the last kInARow reads, and element 1 for the writes. A bit
+    // is set if the request took longer than its round trips and syncs explain.
+    std::array<std::bitset<kInARow>, 2> slow;
+  };
+  void Check(const Stream& stream, Instant now);
+  void CheckWait(const Asked& asked, Instant now);
+  // Returns true if no message about the request can have been lost, the cluster had finished
+  // starting, and the store took no rare action on purpose (core/base/buggify.h).
+  bool IsUndisturbed(const Asked& asked) const;
+  // Returns true if the members of the shard changed shortly before the request, or during it.
+  bool MetChange(const Asked& asked) const;
+  void CheckIdle(const Asked& asked, const WaitSummary& wait, bool done);
+  void CheckRefusal(const Asked& asked, const WaitSummary& wait, const Result& result, Instant now);
+  void Fail(const Asked& asked, const std::string& what);
+  void CheckPace(const Asked& asked, Duration took);
+
+  NoGap* const no_gap_;
+  const NodeId node_;
+  const ShardId shard_;
+  std::map<uint32_t, Stream> streams_;
+  std::map<uint64_t, Asked> open_;  // by ServedCall::ticket
+};
 
 // Returns true if a queue may be full while `requests` are open in the cluster. A forwarded request
 // may be queued several times, and the store queues work of its own for each object.
@@ -33,25 +386,36 @@ bool MayBeTransferring(const Waits& waits, const GapBounds& bounds, Duration bou
          bounds.silence >= BoundsOf(bounds.timing).silence;
 }
 
-}  // namespace
-
-NoGap::NoGap(Judge* judge, const Placement* placement, const Health* health, GapBounds bounds)
-    : judge_(judge),
-      health_(health),
-      bounds_(bounds),
-      holders_(placement->shards()),
-      waits_(std::make_unique<Waits>(bounds.timing)) {
-  for (ShardId shard; shard.value() < placement->shards(); shard = shard.Next())
-    OnMembers(shard, placement->InitialMembersOf(shard), Instant());
+NoGap::NoGap(const Context& context) : Oracle(context), holders_(cluster().placement().shards()) {
+  for (const ShardId shard : cluster().shards())
+    OnMembers(NodeId(), shard, cluster().NewestOf(shard));
 }
 
-NoGap::~NoGap() = default;
-
-void NoGap::OnSend(NodeId from, const Message& message, Instant now) {
-  if (judging_) waits_->OnSend(from, message, now);
+void NoGap::OnSend(const Hop& hop, const Message& message) {
+  if (cluster().faults_are_known()) waits_.OnSend(hop.from, message, Now());
 }
 
-void NoGap::OnMembers(ShardId shard, const Configuration& members, Instant now) {
+void NoGap::OnRequest(const ServedCall& call, const Request& request) {
+  const ObservedReplica& self = *call.replica;
+  if (answers_[self] == nullptr)
+    answers_[self] = std::make_unique<Answers>(this, self.node(), self.shard_id());
+  answers_[self]->Begin(call, request);
+}
+
+void NoGap::OnResult(const ServedCall& call, const Result& result) {
+  answers_[*call.replica]->End(call, result, Now());
+}
+
+void NoGap::OnTick(ObservedReplica& self) {
+  if (answers_[self] != nullptr) answers_[self]->Check(Now());
+}
+
+void NoGap::OnProcessEnd(ObservedReplica& self) { answers_[self].reset(); }
+
+void NoGap::OnMembers(NodeId, ShardId shard, const Configuration& members) {
+  if (newest_.contains(shard) && members.id <= newest_[shard]) return;
+  newest_[shard] = members.id;
+  const Instant now = Now();
   std::vector<Holders> next;
   for (const SlotGroup& group : members.AllGroups()) {
     Instant fit;
@@ -97,7 +461,7 @@ Instant NoGap::OtherZonesFrom(const std::vector<NodeId>& members) const {
 }
 
 Instant NoGap::OwesFrom(NodeId node, ShardId shard, uint32_t slot) const {
-  if (!judging_) return Health::kForEver;
+  if (!cluster().faults_are_known()) return Health::kForEver;
   return std::max(FitFrom(node), MajorityFrom(HoldersOf(shard, slot)));
 }
 
@@ -125,37 +489,39 @@ bool NoGap::KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) c
 }
 
 void NoGap::Note(const Holders& holders, Instant since, const Latencies& more) {
-  latencies_[static_cast<size_t>(health_->Among(holders.group.nodes, since))].Add(more);
+  cluster().latencies()[static_cast<size_t>(health_->Among(holders.group.nodes, since))].Add(more);
 }
 
 Answers::~Answers() {
-  for (const auto& [ticket, connection] : connections_) no_gap_->waits_->Drop(ticket);
+  for (const auto& [ticket, asked] : open_) no_gap_->waits_.Drop(asked.ticket);
 }
 
-Answers::Asked Answers::Begin(const Request& request, Instant now) {
+void Answers::Begin(const ServedCall& call, const Request& request) {
+  const Instant now = call.at;
   const uint32_t slot = SlotOfObject(request.object);
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, slot);
   const SlotGroup& group = holders.group;
   const bool is_pipelined =
-      request.connection != 0 && std::ranges::any_of(connections_, [&](const auto& open) {
-        return open.second == request.connection;
+      request.connection != 0 && std::ranges::any_of(open_, [&](const auto& open) {
+        return open.second.connection == request.connection;
       });
   // A node forwards a request again and again while the queues of all replicas are full.
-  Waits& waits = *no_gap_->waits_;
+  Waits& waits = no_gap_->waits_;
   const bool may_be_turned_away =
       (!group.Has(node_) || holders.since != Instant()) && waits.open() > 0 &&
       MayBeOverloaded(no_gap_->bounds_.timing.settings, waits.open(), /*objects=*/0);
-  const Asked asked{.at = now,
-                    .writes = std::ranges::any_of(request.commands, &model::Command::MayWrite),
-                    .waits = MayWait(request) || is_pipelined || may_be_turned_away,
-                    .lacks_room = std::ranges::any_of(request.commands, &model::Command::MayGrow) &&
-                                  no_gap_->KnowsOfFullDisks(node_, holders, now),
-                    .slot = slot,
-                    .stream = group.slots.first,
-                    .ticket = waits.Begin(request.object, node_, now),
-                    .id = request.id,
-                    .object = request.object};
-  connections_[asked.ticket] = request.connection;
+  const Asked& asked = open_[call.ticket] = {
+      .at = now,
+      .writes = std::ranges::any_of(request.commands, &model::Command::MayWrite),
+      .waits = MayWait(request) || is_pipelined || may_be_turned_away,
+      .lacks_room = std::ranges::any_of(request.commands, &model::Command::MayGrow) &&
+                    no_gap_->KnowsOfFullDisks(node_, holders, now),
+      .slot = slot,
+      .stream = group.slots.first,
+      .ticket = waits.Begin(request.object, node_, now),
+      .id = request.id,
+      .object = request.object,
+      .connection = request.connection};
   // A group that results from a change of members has to serve if the cluster has served before.
   // Its earlier members may still have been bootstrapping, so their silence does not count.
   const bool has_served =
@@ -163,32 +529,31 @@ Answers::Asked Answers::Begin(const Request& request, Instant now) {
       std::ranges::any_of(streams_, [](const auto& one) { return one.second.has_answered; });
   Stream& stream = streams_[asked.stream];
   if (has_served && !std::exchange(stream.has_answered, true)) stream.silent_since = now;
-  if (asked.waits) return asked;
+  if (asked.waits) return;
   if (stream.open.empty()) stream.silent_since = now;
   stream.open.insert(slot);
-  return asked;
 }
 
-void Answers::End(const Asked& asked, const Result& result, Instant now) {
+void Answers::End(const ServedCall& call, const Result& result, Instant now) {
   // The oracle "all requests end" reports a second answer, so it is ignored here.
-  if (connections_.erase(asked.ticket) == 0) return;
+  const auto open = open_.extract(call.ticket);
+  if (open.empty()) return;
+  const Asked& asked = open.mapped();
   Stream& stream = streams_.at(asked.stream);
   const bool done = result.outcome == Outcome::kOk;
   if (done) Check(stream, now);
   const bool is_judged = stream.has_answered && !asked.waits;
   if (is_judged) CheckWait(asked, now);
-  const WaitSummary wait = no_gap_->waits_->End(asked.ticket, now);
+  const WaitSummary wait = no_gap_->waits_.End(asked.ticket, now);
   const bool timed_out =
       !done && now - asked.at >= no_gap_->bounds_.timing.settings.request_timeout / 2;
   if (timed_out) no_gap_->timed_out_at_ = now;
   if (is_judged && IsUndisturbed(asked)) {
     if (asked.lacks_room && !wait.forwarded && (done || timed_out)) {
-      no_gap_->judge_->Fail(
-          NoGap::kName,
-          "node " + ToString(node_) +
-              " has not refused more data at once, although the disks of a majority are full"
-              "\n  the request is " +
-              RequestInWords(asked.id, asked.object));
+      no_gap_->Fail("node " + ToString(node_) +
+                    " has not refused more data at once, although the disks of a majority are full"
+                    "\n  the request is " +
+                    RequestInWords(asked.id, asked.object));
     }
     if (SettledFrom(no_gap_->OwesFrom(node_, shard_, asked.slot), no_gap_->bounds_) <= asked.at) {
       CheckIdle(asked, wait, done);
@@ -233,13 +598,12 @@ void Answers::Check(const Stream& stream, Instant now) {
   if (!holders.group.Has(node_) && stream.silent_since < since &&
       now - stream.silent_since <= for_lost_write)
     return;
-  if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.silence, now)) return;
-  no_gap_->judge_->Fail(NoGap::kName, "node " + ToString(node_) + " has answered no client for " +
-                                          ToString(now - since) +
-                                          ", although it is healthy, and so is a majority of the "
-                                          "replicas of the requested objects"
-                                          "\n  expected: an answer within " +
-                                          ToString(bounds.silence));
+  if (MayBeTransferring(no_gap_->waits_, bounds, bounds.silence, now)) return;
+  no_gap_->Fail("node " + ToString(node_) + " has answered no client for " + ToString(now - since) +
+                ", although it is healthy, and so is a majority of the "
+                "replicas of the requested objects"
+                "\n  expected: an answer within " +
+                ToString(bounds.silence));
 }
 
 void Answers::CheckWait(const Asked& asked, Instant now) {
@@ -248,15 +612,15 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = bounds.timing.settings;
   const size_t per_entry = std::clamp(settings.request_window / 2, 1u, settings.batch_commands_max);
-  const auto entries_ahead = static_cast<int64_t>((no_gap_->waits_->open() - 1) / per_entry);
+  const auto entries_ahead = static_cast<int64_t>((no_gap_->waits_.open() - 1) / per_entry);
   const Duration bound = bounds.request + bounds.silence / 4 * entries_ahead;
   if (since >= now || now - since <= bound) return;
-  if (MayBeTransferring(*no_gap_->waits_, bounds, bounds.request, now)) return;
+  if (MayBeTransferring(no_gap_->waits_, bounds, bounds.request, now)) return;
   Fail(asked, "has waited for " + ToString(now - since) + " (" + ToString(bound) + " are allowed)");
 }
 
 bool Answers::IsUndisturbed(const Asked& asked) const {
-  const Instant rare_until = no_gap_->rare_choices_until_;
+  const Instant rare_until = no_gap_->cluster().rare_choices_until();
   return no_gap_->bounds_.idle.has_value() && asked.at >= streams_.at(asked.stream).started &&
          (rare_until == Instant() || asked.at >= rare_until + no_gap_->bounds_.healthy_for);
 }
@@ -293,7 +657,7 @@ void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Re
   if (result.outcome != Outcome::kRefused || result.for_good) return;
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = bounds.timing.settings;
-  if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_->objects())) return;
+  if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_.objects())) return;
   // Proposals that have timed out take room in the backlog, which matters only if that is small.
   const Instant owes_from = no_gap_->OwesFrom(node_, shard_, asked.slot);
   const Instant trouble = std::max(owes_from, no_gap_->timed_out_at_);
@@ -311,11 +675,11 @@ void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Re
 }
 
 void Answers::Fail(const Asked& asked, const std::string& what) {
-  no_gap_->judge_->Fail(NoGap::kName, std::string(asked.writes ? "a write" : "a read") +
-                                          " at node " + ToString(node_) + " " + what +
-                                          ", although the node is healthy, and so is a majority"
-                                          "\n  the request is " +
-                                          RequestInWords(asked.id, asked.object));
+  no_gap_->Fail(std::string(asked.writes ? "a write" : "a read") + " at node " + ToString(node_) +
+                " " + what +
+                ", although the node is healthy, and so is a majority"
+                "\n  the request is " +
+                RequestInWords(asked.id, asked.object));
 }
 
 // A read takes one round trip. A write takes two, and three consecutive syncs: for the proposer's
@@ -331,12 +695,17 @@ void Answers::CheckPace(const Asked& asked, Duration took) {
   slow <<= 1;
   slow[0] = took > bound;
   if (slow.count() <= kInARow / 2) return;
-  no_gap_->judge_->Fail(NoGap::kName, std::string("most ") + (writes ? "writes" : "reads") +
-                                          " at node " + ToString(node_) + " take longer than " +
-                                          ToString(bound) + ", the last one " + ToString(took) +
-                                          ", although the node is healthy, and so is a majority"
-                                          "\n  the request is " +
-                                          RequestInWords(asked.id, asked.object));
+  no_gap_->Fail(std::string("most ") + (writes ? "writes" : "reads") + " at node " +
+                ToString(node_) + " take longer than " + ToString(bound) + ", the last one " +
+                ToString(took) +
+                ", although the node is healthy, and so is a majority"
+                "\n  the request is " +
+                RequestInWords(asked.id, asked.object));
 }
 
+STORE_ORACLE(NoGap, "no gap",
+             "A node keeps answering if it and a majority of an object's replicas have been "
+             "healthy for a while, whatever happens to the other nodes.");
+
+}  // namespace
 }  // namespace paxosstore::sim

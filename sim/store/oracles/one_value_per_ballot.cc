@@ -1,18 +1,26 @@
-#include "sim/store/oracles/one_value_per_ballot.h"
+// Oracle "one value per ballot": equal ballots of one entry have equal values, on every platter and
+// in every message.
+#include "sim/store/oracles/oracle.h"
 
 namespace paxosstore::sim {
+namespace {
 
-AcceptTrack& OneValuePerBallot::See(const ObjectTrack& object, EntryId entry, EntryTrack& track,
-                                    Ballot ballot, ProposalId id) {
-  if (AcceptTrack* known = track.Find(ballot); known != nullptr) {
-    if (known->id != id) {
-      judge_->Fail(kName, object.name + " entry " + ToString(entry) + ": ballot " +
-                              ToString(ballot) + " carries value " + ToString(known->id) +
-                              " and value " + ToString(id));
-    }
-    return *known;
+class OneValuePerBallot final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kVotes;
+  using Oracle::Oracle;
+
+  void OnValueOfBallot(const ObjectTrack& object, EntryId entry, Ballot ballot,
+                       ProposalId id) override {
+    const AcceptTrack* const known = object.At(entry).Find(ballot);
+    if (known == nullptr || known->id == id) return;
+    Fail(object.name + " entry " + ToString(entry) + ": ballot " + ToString(ballot) +
+         " carries value " + ToString(known->id) + " and value " + ToString(id));
   }
-  return track.accepts.emplace_back(AcceptTrack{ballot, id, 0});
-}
+};
+STORE_ORACLE(OneValuePerBallot, "one value per ballot",
+             "A ballot belongs to one proposer, which proposes one value with it. Equal ballots of "
+             "an entry carry equal values, on disks and in messages.");
 
+}  // namespace
 }  // namespace paxosstore::sim

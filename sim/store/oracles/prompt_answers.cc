@@ -7,20 +7,19 @@
 //    query uses. The receiver answers as soon as it has stored that configuration.
 #include <map>
 #include <set>
-#include <string>
 #include <tuple>
-#include <variant>
-#include <vector>
+#include <utility>
 
-#include "sim/store/oracles/monitors.h"
-#include "sim/store/shards/fault_free.h"
+#include "core/replica/context/shard_options.h"
+#include "sim/store/oracles/fault_free.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
 
-class PromptAnswersMonitor final : public Monitor {
+class PromptAnswers final : public Oracle {
  public:
-  explicit PromptAnswersMonitor(World* world) : world_(*world) {}
+  using Oracle::Oracle;
 
   void OnStart(NodeId node) override { nodes_.erase(node); }
 
@@ -29,7 +28,7 @@ class PromptAnswersMonitor final : public Monitor {
       std::set<uint64_t>& unheard = nodes_[hop.from].told_unheard;
       unheard.erase(hop.Key());
       if (!beat->hears && !beat->first) unheard.insert(hop.Key());
-      owes_heartbeat_ &= world_.RepliedTo(hop) == nullptr;
+      owes_heartbeat_ &= cluster().RepliedTo(hop) == nullptr;
     } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
       due_.erase({hop.to, reply->round, reply->object});
     } else if (const auto* bundle = std::get_if<UnchangedBundle>(&message.body)) {
@@ -41,7 +40,8 @@ class PromptAnswersMonitor final : public Monitor {
   void OnDeliver(const Hop& hop, const Message& message) override {
     if (std::holds_alternative<Heartbeat>(message.body)) return OnHeartbeat(hop, message);
     const auto* query = std::get_if<ReadQuery>(&message.body);
-    const Shard* const shard = query == nullptr ? nullptr : world_.host(hop.to, hop.shard).shard();
+    const Shard* const shard =
+        query == nullptr ? nullptr : cluster().replica(hop.to, hop.shard).shard();
     if (shard == nullptr || !shard->is_member()) return;
     if (message.configuration == shard->configuration().id.Next())
       nodes_[hop.to].early[hop.shard].push_back({hop.from, message.configuration, *query});
@@ -51,22 +51,20 @@ class PromptAnswersMonitor final : public Monitor {
     const std::vector<Early> early = std::exchange(nodes_[node].early[shard], {});
     // With low limits, a replica may drop a query that comes before its configuration, or hold back
     // a large answer. Rule 2 is not checked then.
-    const ShardOptions& settings = world_.options().shard;
+    const ShardOptions& settings = cluster().options().shard;
     if (early.empty() || settings.internal_limit_max != UINT32_MAX ||
         settings.small_value_bytes_max < ShardOptions().small_value_bytes_max ||
-        !WasNeverDisturbed(world_)) {
+        !WasNeverDisturbed(cluster())) {
       return;
     }
     for (const Early& one : early) {
       if (one.configuration == members.id && members.Holds(node, one.query.object))
         due_.insert({one.from, one.query.round, one.query.object});
     }
-    world_.AfterEvent([this, node] {
+    cluster().AfterEvent([this, node] {
       if (due_.empty()) return;
-      world_.judge().Fail(kPromptAnswersName,
-                          "n" + ToString(node) +
-                              " has stored the new members, but drops a query of n" +
-                              ToString(std::get<NodeId>(*due_.begin())) + " that arrived earlier");
+      Fail("n" + ToString(node) + " has stored the new members, but drops a query of n" +
+           ToString(std::get<NodeId>(*due_.begin())) + " that arrived earlier");
     });
   }
 
@@ -85,31 +83,25 @@ class PromptAnswersMonitor final : public Monitor {
 
   void OnHeartbeat(const Hop& hop, const Message& message) {
     if (!nodes_[hop.to].told_unheard.contains(hop.Back().Key())) return;
-    if (world_.NewestOf(hop.shard).changed() || !IsCurrent(world_, hop, message)) return;
+    if (cluster().NewestOf(hop.shard).changed() || !cluster().IsCurrent(hop, message)) return;
     // A replica whose store has failed sends no answers.
-    const DiskModel& disk = world_.host(hop.to, hop.shard).disk();
-    if (disk.damaged() || disk.errors_given() > 0) return;
+    if (!cluster().replica(hop.to, hop.shard).DiskIsSound()) return;
     owes_heartbeat_ = true;
-    world_.AfterEvent([this, hop] {
+    cluster().AfterEvent([this, hop] {
       if (!owes_heartbeat_) return;
-      world_.judge().Fail(kPromptAnswersName, "n" + ToString(hop.to) + " hears n" +
-                                                  ToString(hop.from) +
-                                                  " again, but does not tell it so");
+      Fail("n" + ToString(hop.to) + " hears n" + ToString(hop.from) +
+           " again, but does not tell it so");
     });
   }
 
-  World& world_;
   std::map<NodeId, Node> nodes_;
   // True while the current event still has to answer a heartbeat.
   bool owes_heartbeat_ = false;
   // The read queries that the current event still has to answer, as (sender, round, object).
   std::set<std::tuple<NodeId, uint64_t, std::string>> due_;
 };
+STORE_ORACLE(PromptAnswers, "answers are prompt",
+             "A replica that can answer a message at once does not wait for a timer.");
 
 }  // namespace
-
-std::unique_ptr<Monitor> MakePromptAnswersMonitor(World* world) {
-  return std::make_unique<PromptAnswersMonitor>(world);
-}
-
 }  // namespace paxosstore::sim

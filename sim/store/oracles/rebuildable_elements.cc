@@ -6,20 +6,19 @@
 // oracles complete this one: "chosen never forgotten" judges the newest entry, and "the log returns
 // what it was given" checks that cleaning removes only released entries.
 #include <map>
-#include <string>
-#include <tuple>
 
-#include "sim/store/oracles/monitors.h"
+#include "sim/store/oracles/observed_cluster.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
 
 namespace paxosstore::sim {
 namespace {
 
-class RebuildableElements final : public Monitor {
+class RebuildableElements final : public Oracle {
  public:
-  explicit RebuildableElements(World* world) : world_(world) {}
+  using Oracle::Oracle;
 
-  void OnChosen(NodeId, std::string_view object, EntryId entry, const Value& value) override {
+  void OnChosen(NodeId, const ObjectTrack& track, EntryId entry, const Value& value) override {
+    const std::string& object = track.name;
     auto found = needed_.find(object);
     if (found == needed_.end()) {
       if (value.elements == Value::Elements::kNone) return;
@@ -31,7 +30,7 @@ class RebuildableElements final : public Monitor {
   }
 
   void OnDiscard(NodeId node, std::string_view object) override {
-    world_->AfterEvent([this, node, name = std::string(object)] { Check(node, name); });
+    cluster().AfterEvent([this, node, name = std::string(object)] { Check(node, name); });
   }
 
  private:
@@ -43,11 +42,11 @@ class RebuildableElements final : public Monitor {
   void Check(NodeId discarder, const std::string& object) const {
     const auto needed = needed_.find(object);
     if (needed == needed_.end()) return;
-    const MembersTrack& members = world_->watch().ledger().Of(object).members;
+    const MembersTrack& members = cluster().oracles().ledger().Of(object).members;
     std::map<NodeId, std::pair<const StoreShadow*, EntryId>> undamaged;
     for (const NodeId node : members.newest()) {
-      const StoreShadow* const disk = world_->HostOf(node, object).shadow();
-      if (!disk->harmed() && !disk->falsified() && world_->options().suspect_disk != node.value())
+      const StoreShadow* const disk = cluster().replica(node, object).shadow();
+      if (!disk->harmed() && !disk->falsified() && cluster().options().suspect_disk != node.value())
         undamaged[node] = {disk, disk->DurableElements(object)};
     }
     const auto is_quorum = [&](auto counts) {
@@ -62,22 +61,17 @@ class RebuildableElements final : public Monitor {
         return durable < entry && !disk->KeepsEntry(object, entry);
       };
       if (!is_quorum(lacks)) continue;
-      return world_->judge().Fail(
-          kRebuildableName,
-          object + ": after node " + ToString(discarder) +
-              " has discarded data, a quorum of undamaged disks has neither entry " +
-              ToString(entry) + " nor elements that include it");
+      return Fail(object + ": after node " + ToString(discarder) +
+                  " has discarded data, a quorum of undamaged disks has neither entry " +
+                  ToString(entry) + " nor elements that include it");
     }
   }
 
-  World* const world_;
   std::map<std::string, Entries, std::less<>> needed_;
 };
+STORE_ORACLE(RebuildableElements, "elements can be rebuilt",
+             "Any quorum of undamaged disks has the elements and log entries that are needed to "
+             "rebuild an object.");
 
 }  // namespace
-
-std::unique_ptr<Monitor> MakeRebuildableElementsMonitor(World* world) {
-  return std::make_unique<RebuildableElements>(world);
-}
-
 }  // namespace paxosstore::sim

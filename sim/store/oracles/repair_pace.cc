@@ -8,11 +8,12 @@
 //    overtake that fetch.
 #include <algorithm>
 #include <map>
-#include <optional>
 #include <set>
-#include <variant>
+#include <utility>
 
-#include "sim/store/oracles/monitors.h"
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -23,28 +24,28 @@ constexpr size_t kSmallStepObjects = 32;
 // time.
 constexpr Duration kJudgeInterval = Seconds(1);
 
-class RepairPaceMonitor final : public Monitor {
+class RepairPaceRules final : public Oracle {
  public:
-  explicit RepairPaceMonitor(World* world) : world_(*world), settings_(world->options().shard) {}
+  using Oracle::Oracle;
 
   void OnStart(NodeId node) override {
-    for (const ShardId shard : world_.shards()) replicas_.erase({node, shard});
+    for (const ShardId shard : cluster().shards()) replicas_.erase({node, shard});
   }
 
   void OnDeliver(const Hop& hop, const Message& message) override {
     const auto* beat = std::get_if<Heartbeat>(&message.body);
     if (beat == nullptr) return;
     auto& peers = replicas_[{hop.to, hop.shard}].peers;
-    if (!IsCurrent(world_, hop, message)) {
+    if (!cluster().IsCurrent(hop, message)) {
       peers.erase(hop.from);
       return;
     }
     Peer& peer = peers[hop.from];
-    peer.heard_at = world_.now();
+    peer.heard_at = Now();
     peer.slowdown = beat->repair.slowdown;
     const bool helps = beat->hears && beat->votes;
     if (!helps || !peer.helps_since.has_value())
-      peer.helps_since = helps ? std::optional(world_.now()) : std::nullopt;
+      peer.helps_since = helps ? std::optional(Now()) : std::nullopt;
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
@@ -56,8 +57,8 @@ class RepairPaceMonitor final : public Monitor {
     Replica& replica = replicas_[{hop.from, hop.shard}];
     if (std::exchange(replica.round, digest->round) != digest->round) {
       replica.told.clear();
-      if (message.configuration == world_.ConfigurationOf(hop.shard))
-        world_.AfterEvent([this, hop] { CheckGroups(hop.from, hop.shard); });
+      if (message.configuration == cluster().ConfigurationOf(hop.shard))
+        cluster().AfterEvent([this, hop] { CheckGroups(hop.from, hop.shard); });
       CheckNoHurry(hop, message, replica);
     }
     replica.told.insert(hop.to);
@@ -85,17 +86,16 @@ class RepairPaceMonitor final : public Monitor {
   };
 
   bool IsFresh(const Peer& peer) const {
-    return peer.heard_at < world_.now() && world_.now() - peer.heard_at < settings_.heartbeat_every;
+    return peer.heard_at < Now() && Now() - peer.heard_at < settings_.heartbeat_every;
   }
 
   void CheckGroups(NodeId node, ShardId shard) {
     const std::set<NodeId>& told = replicas_[{node, shard}].told;
-    for (const SlotGroup& group : world_.NewestOf(shard).AllGroups()) {
+    for (const SlotGroup& group : cluster().NewestOf(shard).AllGroups()) {
       const auto is_member = [&](NodeId other) { return group.Has(other); };
       if (!group.Has(node) || std::ranges::any_of(told, is_member)) continue;
-      world_.judge().Fail(kRepairPaceName, "n" + ToString(node) + " compares the objects of slot " +
-                                               std::to_string(group.slots.first) +
-                                               " with no other replica");
+      Fail("n" + ToString(node) + " compares the objects of slot " +
+           std::to_string(group.slots.first) + " with no other replica");
     }
   }
 
@@ -103,55 +103,51 @@ class RepairPaceMonitor final : public Monitor {
     if (objects <= std::max<size_t>(settings_.anti_entropy_objects, kSmallStepObjects) + 1) return;
     for (const auto& [node, peer] : replica.peers) {
       if (peer.slowdown < 2 || !IsFresh(peer)) continue;
-      FailSend(world_, kRepairPaceName, hop,
-               "takes a large step, although n" + ToString(node) + " asks for a slowdown", message);
+      FailSend(hop, "takes a large step, although n" + ToString(node) + " asks for a slowdown",
+               message);
     }
   }
 
   void CheckHasClients(const Hop& hop, const Message& message) {
     Replica& replica = replicas_[{hop.from, hop.shard}];
-    const ShardStats stats = world_.host(hop.from, hop.shard).replica().stats();
+    const ShardStats stats = cluster().replica(hop.from, hop.shard).process().stats();
     const uint64_t requests = stats.reads + stats.writes + stats.refused + stats.unknown;
     if (std::exchange(replica.requests, requests) != requests ||
-        world_.health().Among({hop.from}, replica.requests_since) != NodeFault::kNone) {
-      replica.requests_since = world_.now();
+        cluster().health().Among({hop.from}, replica.requests_since) != NodeFault::kNone) {
+      replica.requests_since = Now();
     }
     // The slowdown ends only at the second recomputation, because the first one still sees the last
     // requests.
     const Duration bound = (kJudgeInterval + settings_.heartbeat_every) * 9 / 4;
-    if (world_.now() - replica.requests_since > bound)
-      FailSend(world_, kRepairPaceName, hop, "has no clients, but asks for a slowdown", message);
+    if (Now() - replica.requests_since > bound)
+      FailSend(hop, "has no clients, but asks for a slowdown", message);
   }
 
   // Checks rule 4. The step that follows a rejoin may come just before a regular step, so only
   // three steps in quick succession count as a violation.
   void CheckNoHurry(const Hop& hop, const Message& message, Replica& replica) {
     const std::optional<Instant> third_last =
-        std::exchange(replica.step_before_at, std::exchange(replica.last_step_at, world_.now()));
-    if (!third_last.has_value() || world_.now() - *third_last >= settings_.anti_entropy_every / 2)
-      return;
-    const Configuration& members = world_.NewestOf(hop.shard);
-    if (members.changed() || world_.no_gap().rare_choices_until() > *third_last ||
-        world_.host(hop.from, hop.shard).generations().knows_all) {
+        std::exchange(replica.step_before_at, std::exchange(replica.last_step_at, Now()));
+    if (!third_last.has_value() || Now() - *third_last >= settings_.anti_entropy_every / 2) return;
+    const Configuration& members = cluster().NewestOf(hop.shard);
+    if (members.changed() || cluster().rare_choices_until() > *third_last ||
+        cluster().replica(hop.from, hop.shard).generations().knows_all) {
       return;
     }
     for (const NodeId node : members.Nodes()) {
       if (node == hop.from) continue;
       const Peer& peer = replica.peers[node];
-      if (!IsFresh(peer) || peer.helps_since.value_or(world_.now()) > *third_last) return;
+      if (!IsFresh(peer) || peer.helps_since.value_or(Now()) > *third_last) return;
     }
-    FailSend(world_, kRepairPaceName, hop, "runs anti-entropy ahead of its own inventory", message);
+    FailSend(hop, "runs anti-entropy ahead of its own inventory", message);
   }
 
-  World& world_;
-  const ShardOptions& settings_;
+  const ShardOptions& settings_ = cluster().options().shard;
   std::map<std::pair<NodeId, ShardId>, Replica> replicas_;
 };
+STORE_ORACLE(
+    RepairPaceRules, "repair keeps its pace",
+    "Background repair covers all groups, obeys its rate limits, and slows down for clients.");
 
 }  // namespace
-
-std::unique_ptr<Monitor> MakeRepairPaceMonitor(World* world) {
-  return std::make_unique<RepairPaceMonitor>(world);
-}
-
 }  // namespace paxosstore::sim

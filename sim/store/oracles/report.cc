@@ -1,6 +1,6 @@
 #include "sim/store/oracles/report.h"
 
-#include "sim/store/oracles/watch.h"
+#include "sim/store/oracles/oracles.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -61,16 +61,16 @@ std::string Text(const AnswerReport& r) {
 }
 
 struct ReportDispatcher {
-  Watch& watch;
+  Oracles& oracles;
 
-  void operator()(const StateReport& r) { watch.OnState(r.node, r.object, r.entry, r.state); }
-  void operator()(const ChosenReport& r) { watch.OnChosen(r.node, r.object, r.entry, r.value); }
-  void operator()(const DurableReport& r) { watch.OnDurable(r.node, r.record); }
+  void operator()(const StateReport& r) { oracles.OnState(r.node, r.object, r.entry, r.state); }
+  void operator()(const ChosenReport& r) { oracles.OnChosen(r.node, r.object, r.entry, r.value); }
+  void operator()(const DurableReport& r) { oracles.OnDurable(r.node, r.record); }
   void operator()(const RecoveredReport& r) {
-    watch.OnRecovered(r.node, watch.ledger().Of(r.object), r.state);
+    oracles.OnRecovered(r.node, oracles.ledger().Of(r.object), r.state);
   }
-  void operator()(const SendReport& r) { watch.OnSend(r.from, r.to, r.message); }
-  void operator()(const AnswerReport& r) { watch.OnAnswer(r.node, r.object, r.version); }
+  void operator()(const SendReport& r) { oracles.OnSend(r.from, r.to, r.message); }
+  void operator()(const AnswerReport& r) { oracles.OnAnswer(r.node, r.object, r.version); }
 };
 
 }  // namespace
@@ -79,6 +79,6 @@ std::string ToString(const Report& report) {
   return std::visit([](const auto& r) { return Text(r); }, report);
 }
 
-void Tell(Watch& watch, const Report& report) { std::visit(ReportDispatcher{watch}, report); }
+void Tell(Oracles& oracles, const Report& report) { std::visit(ReportDispatcher{oracles}, report); }
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,5 @@
 // The reports to the oracles, as data. The reports of a run can be recorded, changed and passed to
-// another Watch. This is how the oracles are tested: with the reports of a correct run, and with
+// another Oracles. This is how the oracles are tested: with the reports of a correct run, and with
 // the same reports after one change.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REPORT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_REPORT_H_
@@ -13,10 +13,10 @@
 
 namespace paxosstore::sim {
 
-class Watch;
+class Oracles;
 
-// The arguments of one call of Watch::OnState. Likewise, each XReport below holds the arguments of
-// Watch::OnX.
+// The arguments of one call of Oracles::OnState. Likewise, each XReport below holds the arguments
+// of Oracles::OnX.
 struct StateReport {
   NodeId node;
   std::string object;
@@ -53,8 +53,8 @@ using Report = std::variant<StateReport, ChosenReport, DurableReport, RecoveredR
 // Formats the report as one sentence, for traces and test failures.
 std::string ToString(const Report& report);
 
-// Delivers `report` to the oracles, by calling the method of `watch` that corresponds to it.
-void Tell(Watch& watch, const Report& report);
+// Delivers `report` to the oracles, by calling the method of `oracles` that corresponds to it.
+void Tell(Oracles& oracles, const Report& report);
 
 }  // namespace paxosstore::sim
 

@@ -5,7 +5,7 @@
 //   linearizability check (sim/store/model/history/witness.h) prove a history without a search,
 //   even if requests have no id or no answer.
 // - The times by which an object's keys were expired. The checker relies on these, so the oracle in
-//   store_time.h compares each of them with the true time.
+//   store_time.cc compares each of them with the true time.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_REQUEST_LOG_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_REQUEST_LOG_H_
 

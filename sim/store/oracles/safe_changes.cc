@@ -1,6 +1,15 @@
-#include "sim/store/oracles/safe_changes.h"
-
+// Oracle "changes of members are safe". It works out by itself which slots a change concerns. A
+// replica has "taken over" when it has finished its state transfer after a change.
+//
+// - A change is proposed only if all quorums before and after it overlap, a quorum has taken over
+//   since the previous change of these slots, and a quorum of the new holders has said that it
+//   votes.
+// - A replica has taken over only when a quorum has listed the objects, and its disk holds what the
+//   earlier members decided: the entries, their elements, and the promises of a quorum.
+// - A replica deletes what it has given away only when a quorum has taken over since.
 #include <algorithm>
+
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -28,96 +37,107 @@ bool OverlapsWithNext(const MembersTrack& members, ConfigurationId id) {
   return true;
 }
 
+class SafeChanges final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kReplicas;
+  using Oracle::Oracle;
+
+  void OnChangeProposed(ObservedReplica& self, const Configuration& next) override {
+    const auto fail = [&](const char* why) {
+      FailClaim(self, std::string("proposes a configuration, but ") + why + ": " + ToString(next));
+    };
+    const ConfigurationId now = self.claims().counts_by;
+    if (next.id != now.Next()) return fail("that does not follow its own configuration");
+    const NodeMask voters = NodeMask(self.claims().told_voting_by).set(IndexOf(self.node()));
+    for (const MembersTrack& members : self.book().HistoriesUpTo(now, &next)) {
+      if (LastChange(members, next.id) != next.id) continue;
+      if (!OverlapsWithNext(members, now)) fail("an old and a new quorum have no node in common");
+      if (!HasQuorum(members, now, TakenOverSince(self, LastChange(members, now))))
+        fail("no quorum has taken over since the previous change");
+      if (!HasQuorum(members, next.id, voters)) fail("no new quorum has told it that it votes");
+    }
+  }
+
+  void OnTakenOver(ObservedReplica& self, ConfigurationId before) override {
+    const ConfigurationId now = self.claims().counts_by;
+    const auto is_due = [&](const MembersTrack& members) {
+      return IsHolder(members, now, self.node()) && LastChange(members, now) > before;
+    };
+    const auto fail = [&](const std::string& why) {
+      FailClaim(self, "has taken over in configuration " + ToString(now) + ", but " + why);
+    };
+    for (ObjectClaims& object : self.book().objects()) {
+      const ObjectTrack& track = self.book().TrackOf(object);
+      if (!is_due(track.members)) continue;
+      const std::string missing = FindMissing(self, object, LastChange(track.members, now));
+      if (!missing.empty()) fail("its disk lacks " + missing + " of " + track.name);
+    }
+    const NodeMask listed = NodeMask(self.claims().listed_by).set(IndexOf(self.node()));
+    for (const MembersTrack& members : self.book().HistoriesUpTo(now)) {
+      if (is_due(members) && !HasQuorum(members, now, listed))
+        fail("no quorum has listed its objects");
+    }
+  }
+
+  void OnDeletes(ObservedReplica& self, const MembersTrack& members,
+                 const std::string& what) override {
+    ConfigurationId left_in = self.claims().counts_by;
+    if (IsHolder(members, left_in, self.node()))
+      return FailClaim(self, "deletes " + what + ", which it still holds");
+    while (left_in != ConfigurationId() && !IsHolder(members, left_in.Previous(), self.node()))
+      left_in = left_in.Previous();
+    const NodeMask taken_over = TakenOverSince(self, left_in);
+    for (ConfigurationId id = left_in; id.value() < members.configurations.size(); id = id.Next()) {
+      if (HasQuorum(members, id, taken_over)) return;
+    }
+    FailClaim(self, "deletes " + what + ", but no quorum has taken over since configuration " +
+                        ToString(left_in));
+  }
+
+ private:
+  // Returns the nodes that have announced the end of their state transfer in `configuration` or
+  // later.
+  NodeMask TakenOverSince(ObservedReplica& self, ConfigurationId configuration) {
+    NodeMask nodes;
+    for (uint32_t i = 0; i < self.book().ledger().nodes(); ++i)
+      nodes[i] = self.book().Of(NodeId(i + 1)).taken_over >= configuration;
+    return nodes;
+  }
+
+  // Describes what the disk of the replica lacks of the object's state from before configuration
+  // `changed_in`. Returns an empty string if it lacks nothing.
+  std::string FindMissing(ObservedReplica& self, ObjectClaims& object, ConfigurationId changed_in) {
+    const ObjectTrack& track = self.book().TrackOf(object);
+    const EntryId held(track.nodes[IndexOf(self.node())].held_chosen);
+    EntryId decided;
+    for (const auto& [configuration, entry] : object.learnt_in) {
+      if (configuration < changed_in) decided = std::max(decided, entry);
+    }
+    if (held < decided) return "entry " + ToString(decided);
+    // The remaining checks allow for disk damage that has destroyed the data again, and for a later
+    // entry that has replaced the elements.
+    if (!self.DiskIsSound()) return "";
+    if (object.has_elements && object.learnt == decided &&
+        object.replicas[self.node()].durable_elements < decided &&
+        self.FlushedElements(track.name) < decided) {
+      return "the elements at entry " + ToString(decided);
+    }
+    const Ballot own = held.value() < track.entries.size()
+                           ? track.entries[held.value()].durable_promise[IndexOf(self.node())]
+                           : Ballot();
+    NodeMask promised_more;
+    for (const auto& [other, replica] : object.replicas) {
+      const ShownVote& vote = replica.shown;
+      promised_more[IndexOf(other)] =
+          vote.shown_in < changed_in && vote.entry == held.Next() && vote.promised > own;
+    }
+    if (!HasQuorum(track.members, changed_in.Previous(), promised_more)) return "";
+    return "the promise of a quorum at entry " + ToString(held.Next());
+  }
+};
+STORE_ORACLE(SafeChanges, "changes of members are safe",
+             "Quorums before and after a change overlap. The next change and every deletion wait "
+             "until a quorum durably holds what the earlier members decided.");
+
 }  // namespace
-
-NodeMask SafeChanges::TakenOverSince(ConfigurationId configuration) {
-  NodeMask nodes;
-  for (uint32_t i = 0; i < book_->ledger().nodes(); ++i)
-    nodes[i] = book_->Of(NodeId(i + 1)).taken_over >= configuration;
-  return nodes;
-}
-
-void SafeChanges::OnProposed(NodeId node, const Configuration& next) {
-  const auto fail = [&](const char* why) {
-    book_->Fail(kName, node,
-                std::string("proposes a configuration, but ") + why + ": " + ToString(next));
-  };
-  const ConfigurationId now = book_->Of(node).counts_by;
-  if (next.id != now.Next()) return fail("that does not follow its own configuration");
-  const NodeMask voters = NodeMask(book_->Of(node).told_voting_by).set(IndexOf(node));
-  for (const MembersTrack& members : book_->HistoriesUpTo(now, &next)) {
-    if (LastChange(members, next.id) != next.id) continue;
-    if (!OverlapsWithNext(members, now)) fail("an old and a new quorum have no node in common");
-    if (!HasQuorum(members, now, TakenOverSince(LastChange(members, now))))
-      fail("no quorum has taken over since the previous change");
-    if (!HasQuorum(members, next.id, voters)) fail("no new quorum has told it that it votes");
-  }
-}
-
-void SafeChanges::OnTakenOver(NodeId node, ConfigurationId before) {
-  const ConfigurationId now = book_->Of(node).counts_by;
-  const auto is_due = [&](const MembersTrack& members) {
-    return IsHolder(members, now, node) && LastChange(members, now) > before;
-  };
-  const auto fail = [&](const std::string& why) {
-    book_->Fail(kName, node, "has taken over in configuration " + ToString(now) + ", but " + why);
-  };
-  for (ObjectClaims& object : book_->objects()) {
-    const ObjectTrack& track = book_->TrackOf(object);
-    if (!is_due(track.members)) continue;
-    const std::string missing = FindMissing(node, object, LastChange(track.members, now));
-    if (!missing.empty()) fail("its disk lacks " + missing + " of " + track.name);
-  }
-  const NodeMask listed = NodeMask(book_->Of(node).listed_by).set(IndexOf(node));
-  for (const MembersTrack& members : book_->HistoriesUpTo(now)) {
-    if (is_due(members) && !HasQuorum(members, now, listed))
-      fail("no quorum has listed its objects");
-  }
-}
-
-std::string SafeChanges::FindMissing(NodeId node, ObjectClaims& object,
-                                     ConfigurationId changed_in) {
-  const ObjectTrack& track = book_->TrackOf(object);
-  const EntryId held(track.nodes[IndexOf(node)].held_chosen);
-  EntryId decided;
-  for (const auto& [configuration, entry] : object.learnt_in) {
-    if (configuration < changed_in) decided = std::max(decided, entry);
-  }
-  if (held < decided) return "entry " + ToString(decided);
-  // The remaining checks allow for disk damage that has destroyed the data again, and for a later
-  // entry that has replaced the elements.
-  if (!book_->Of(node).facts->DiskIsSound()) return "";
-  if (object.has_elements && object.learnt == decided &&
-      object.replicas[node].durable_elements < decided &&
-      book_->Of(node).facts->FlushedElements(track.name) < decided) {
-    return "the elements at entry " + ToString(decided);
-  }
-  const Ballot own = held.value() < track.entries.size()
-                         ? track.entries[held.value()].durable_promise[IndexOf(node)]
-                         : Ballot();
-  NodeMask promised_more;
-  for (const auto& [other, replica] : object.replicas) {
-    const ShownVote& vote = replica.shown;
-    promised_more[IndexOf(other)] =
-        vote.shown_in < changed_in && vote.entry == held.Next() && vote.promised > own;
-  }
-  if (!HasQuorum(track.members, changed_in.Previous(), promised_more)) return "";
-  return "the promise of a quorum at entry " + ToString(held.Next());
-}
-
-void SafeChanges::OnDeletes(NodeId node, const MembersTrack& members, const std::string& what) {
-  ConfigurationId left_in = book_->Of(node).counts_by;
-  if (IsHolder(members, left_in, node))
-    return book_->Fail(kName, node, "deletes " + what + ", which it still holds");
-  while (left_in != ConfigurationId() && !IsHolder(members, left_in.Previous(), node))
-    left_in = left_in.Previous();
-  const NodeMask taken_over = TakenOverSince(left_in);
-  for (ConfigurationId id = left_in; id.value() < members.configurations.size(); id = id.Next()) {
-    if (HasQuorum(members, id, taken_over)) return;
-  }
-  book_->Fail(kName, node,
-              "deletes " + what + ", but no quorum has taken over since configuration " +
-                  ToString(left_in));
-}
-
 }  // namespace paxosstore::sim

@@ -16,8 +16,8 @@
 #include "absl/container/flat_hash_map.h"
 #include "core/messages/message.h"
 #include "sim/store/library.h"
+#include "sim/store/oracles/oracle.h"
 #include "sim/store/oracles/promise.h"
-#include "sim/store/oracles/traffic.h"
 
 namespace paxosstore::sim {
 

@@ -1,10 +1,14 @@
-#include "sim/store/oracles/size_limit.h"
-
+// Oracle "size limit": no log entry grows beyond ShardOptions::object_bytes_max, and a write to a
+// string is refused as too large only if it is too large for a state that the object had during
+// the request.
 #include <algorithm>
-#include <utility>
+#include <map>
 
 #include "core/model/command_table.h"
 #include "core/model/limits.h"
+#include "core/paxos/value.h"
+#include "core/replica/context/shard_options.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -20,45 +24,60 @@ bool OnlyAppendsToString(const Request& request) {
   });
 }
 
-}  // namespace
+class SizeLimit final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kThisBuild;
+  using Oracle::Oracle;
 
-SizeLimit::SizeLimit(Judge* judge, uint64_t bytes_max)
-    : judge_(judge), bytes_max_(bytes_max), active_(bytes_max < model::kObjectBytesMax) {}
-
-void SizeLimit::OnChosen(std::string_view object, EntryId entry, const Value& value) {
-  if (!active_) return;
-  std::map<EntryId, uint64_t>& entries = bytes_[std::string(object)];
-  const uint64_t bytes = entries[entry] = value.payload.size() + value.effects.size();
-  if (bytes <= bytes_max_) return;
-  const auto before = entries.find(entry.Previous());
-  if (before == entries.end() ? entry == EntryId(1) : before->second <= bytes_max_) {
-    judge_->Fail(kName, std::string(object) + " has grown to " + std::to_string(bytes) +
-                            " bytes at entry " + ToString(entry) + ", and the limit is " +
-                            std::to_string(bytes_max_));
-  }
-}
-
-ResultFn SizeLimit::Checked(const Request& request, ResultFn done) {
-  if (!active_ || !OnlyAppendsToString(request)) return done;
-  const std::map<EntryId, uint64_t>& entries = bytes_[request.object];
-  const EntryId at_start = entries.empty() ? EntryId() : entries.rbegin()->first;
-  return [this, &entries, at_start, object = request.object, added = BytesOf(request),
-          done = std::move(done)](Result result) mutable {
-    if (result.for_good && result.reason.find("would hold more than") != std::string::npos) {
-      uint64_t largest = 0;
-      for (auto one = entries.lower_bound(at_start); one != entries.end(); ++one) {
-        largest = std::max(largest, one->second);
-      }
-      if (largest + added + kEntryOverheadMax <= bytes_max_) {
-        judge_->Fail(kName, "a write of " + std::to_string(added) + " bytes to " + object +
-                                " is refused as too large, but the object has had at most " +
-                                std::to_string(largest) +
-                                " bytes since it arrived, and the limit is " +
-                                std::to_string(bytes_max_));
-      }
+  void OnChosen(NodeId, const ObjectTrack& object, EntryId entry, const Value& value) override {
+    if (!active_) return;
+    std::map<EntryId, uint64_t>& entries = bytes_[object.name];
+    const uint64_t bytes = entries[entry] = value.payload.size() + value.effects.size();
+    if (bytes <= bytes_max_) return;
+    const auto before = entries.find(entry.Previous());
+    if (before == entries.end() ? entry == EntryId(1) : before->second <= bytes_max_) {
+      Fail(object.name + " has grown to " + std::to_string(bytes) + " bytes at entry " +
+           ToString(entry) + ", and the limit is " + std::to_string(bytes_max_));
     }
-    std::move(done)(std::move(result));
-  };
-}
+  }
 
+  void OnRequest(const ServedCall& call, const Request& request) override {
+    if (!active_ || !OnlyAppendsToString(request)) return;
+    const std::map<EntryId, uint64_t>& entries = bytes_[request.object];
+    writes_[call.ticket] = {entries.empty() ? EntryId() : entries.rbegin()->first,
+                            BytesOf(request)};
+  }
+
+  void OnResult(const ServedCall& call, const Result& result) override {
+    const auto write = writes_.extract(call.ticket);
+    if (write.empty() || !result.for_good ||
+        result.reason.find("would hold more than") == std::string::npos)
+      return;
+    const auto [at_start, added] = write.mapped();
+    const std::map<EntryId, uint64_t>& entries = bytes_[call.object];
+    uint64_t largest = 0;
+    for (auto one = entries.lower_bound(at_start); one != entries.end(); ++one) {
+      largest = std::max(largest, one->second);
+    }
+    if (largest + added + kEntryOverheadMax <= bytes_max_) {
+      Fail("a write of " + std::to_string(added) + " bytes to " + call.object +
+           " is refused as too large, but the object has had at most " + std::to_string(largest) +
+           " bytes since it arrived, and the limit is " + std::to_string(bytes_max_));
+    }
+  }
+
+ private:
+  const uint64_t bytes_max_ = cluster().options().shard.object_bytes_max;
+  // Simulated clients never reach the default limit.
+  const bool active_ = bytes_max_ < model::kObjectBytesMax;
+  // The size in bytes of each chosen entry, by object.
+  std::map<std::string, std::map<EntryId, uint64_t>, std::less<>> bytes_;
+  // For each open write, by ticket: the newest entry at its arrival, and its size in bytes.
+  std::map<uint64_t, std::pair<EntryId, uint64_t>> writes_;
+};
+STORE_ORACLE(SizeLimit, "size limit",
+             "No log entry grows beyond the size limit, and no write is refused as too large for a "
+             "state that the object no longer has.");
+
+}  // namespace
 }  // namespace paxosstore::sim

@@ -1,8 +1,17 @@
-#include "sim/store/oracles/store_time.h"
-
+// Oracle "the time is right": the times by which a replica evaluates commands are what
+// docs/OPERATIONS.md promises under "Clocks".
+//
+// - No key expires early because of a single wrong clock: the time up to which keys have expired
+//   is not after the second highest clock.
+// - With correct clocks, a time to live begins at the true time.
+// - With correct clocks in a healthy cluster, the time is known, and keys expire soon after their
+//   deadline.
 #include <algorithm>
-#include <string>
-#include <utility>
+
+#include "core/model/object_state.h"
+#include "core/replica/context/shard_options.h"
+#include "core/runtime/runtime.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -13,60 +22,89 @@ constexpr int64_t kTrustedAheadMs = 10'000;
 // Clocks show whole milliseconds.
 constexpr int64_t kRoundingMs = 2;
 
-}  // namespace
+class StoreTime final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kReplicas;
+  using Oracle::Oracle;
 
-StoreTime::StoreTime(Judge* judge, Cluster cluster)
-    : judge_(judge), cluster_(std::move(cluster)), errors_(cluster_.nodes + 1) {}
+  void OnClockFault(NodeId node, Duration jump, int64_t drift) override {
+    drift_max_ = std::max(drift_max_, drift);
+    WallError& error = errors_[node.value()];
+    error.offset = error.offset + jump;
+    error.offset_max = std::max(error.offset_max, error.offset);
+    std::vector<Duration> all;
+    for (const WallError& one : errors_) all.push_back(one.offset_max);
+    std::sort(all.rbegin(), all.rend());
+    // Changes of members keep at least three replicas.
+    ahead_max_ = all[options_.nodes == 1 ? 0 : 1];
+  }
 
-void StoreTime::OnJump(NodeId node, Duration by) {
-  if (by == Duration()) return;
-  wrong_ = true;
-  WallError& error = errors_[node.value()];
-  error.offset = error.offset + by;
-  error.offset_max = std::max(error.offset_max, error.offset);
-  std::vector<Duration> all;
-  for (const WallError& one : errors_) all.push_back(one.offset_max);
-  std::sort(all.rbegin(), all.rend());
-  ahead_max_ = all[cluster_.alone ? 0 : 1];
-}
+  void OnEvaluating(NodeId node, std::string_view object,
+                    const model::ObjectState& state) override {
+    const bool wrong = cluster().clocks_were_wrong();
+    const int64_t elapsed_ms = Now().ns / kNanosInMs,
+                  true_ms = SimClock::kWallStart.ms + elapsed_ms;
+    const int64_t expired_ms = state.expired_upto_ms();
+    const auto fail = [&](const std::string& what) {
+      Fail("node " + ToString(node) + " evaluates " + std::string(object) + " " + what);
+    };
+    // A replica extrapolates the clock readings that it has received with its monotonic clock,
+    // which may be fast.
+    const int64_t ahead_ms =
+        expired_ms - true_ms - elapsed_ms * drift_max_ / 1'000'000 - (wrong ? kRoundingMs : 0);
+    if (ahead_ms > ahead_max_.ns / kNanosInMs) {
+      return fail("and expires keys " + std::to_string(expired_ms - true_ms) +
+                  " ms early, although at most one clock is so far ahead");
+    }
+    if (wrong) return;
+    if (state.stamp_ms == model::kNoTime) {
+      if (IsSettled()) fail("without knowing the time, although all nodes are healthy");
+    } else if (state.stamp_ms > true_ms + kRoundingMs ||
+               state.stamp_ms < std::min(true_ms, expired_ms + kTrustedAheadMs)) {
+      fail("at a time that is off by " + std::to_string(state.stamp_ms - true_ms) +
+           " ms, although all clocks are correct");
+    } else if (true_ms - expired_ms > lag_max_.ns / kNanosInMs && IsSettled()) {
+      fail("and expires keys " + std::to_string(true_ms - expired_ms) +
+           " ms late, although all nodes are healthy");
+    }
+  }
 
-void StoreTime::OnDrift(int64_t drift) {
-  wrong_ = wrong_ || drift != 0;
-  drift_max_ = std::max(drift_max_, drift);
-}
-
-std::optional<int64_t> StoreTime::AgreedTimeMs(Instant now) const {
-  if (wrong_) return std::nullopt;
-  return cluster_.start.ms + now.ns / kNanosInMs;
-}
-
-void StoreTime::OnEvaluating(NodeId node, std::string_view object, const model::ObjectState& state,
-                             Instant now) {
-  const int64_t elapsed_ms = now.ns / kNanosInMs, true_ms = cluster_.start.ms + elapsed_ms;
-  const int64_t expired_ms = state.expired_upto_ms();
-  const auto fail = [&](const std::string& what) {
-    judge_->Fail(kName,
-                 "node " + ToString(node) + " evaluates " + std::string(object) + " " + what);
+ private:
+  struct WallError {
+    Duration offset;
+    // The furthest that this node's wall clock has ever been ahead. It matters because the other
+    // nodes remember the clock readings that they have received.
+    Duration offset_max;
   };
-  // A replica extrapolates the clock readings that it has received with its monotonic clock, which
-  // may be fast.
-  const int64_t ahead_ms =
-      expired_ms - true_ms - elapsed_ms * drift_max_ / 1'000'000 - (wrong_ ? kRoundingMs : 0);
-  if (ahead_ms > ahead_max_.ns / kNanosInMs) {
-    return fail("and expires keys " + std::to_string(expired_ms - true_ms) +
-                " ms early, although at most one clock is so far ahead");
-  }
-  if (wrong_) return;
-  if (state.stamp_ms == model::kNoTime) {
-    if (cluster_.is_settled()) fail("without knowing the time, although all nodes are healthy");
-  } else if (state.stamp_ms > true_ms + kRoundingMs ||
-             state.stamp_ms < std::min(true_ms, expired_ms + kTrustedAheadMs)) {
-    fail("at a time that is off by " + std::to_string(state.stamp_ms - true_ms) +
-         " ms, although all clocks are correct");
-  } else if (true_ms - expired_ms > cluster_.lag_max.ns / kNanosInMs && cluster_.is_settled()) {
-    fail("and expires keys " + std::to_string(true_ms - expired_ms) +
-         " ms late, although all nodes are healthy");
-  }
-}
 
+  // Returns true if all nodes have been healthy for long enough to have received each other's clock
+  // readings. A new member has not received them yet, and a lossy link may lose any number.
+  bool IsSettled() const {
+    if (options_.initial_members != 0 || options_.link.loss.numerator != 0 ||
+        !cluster().faults_are_known())
+      return false;
+    const Duration settling = options_.shard.heartbeat_every * 2 + lag_max_;
+    return std::ranges::all_of(cluster().all_nodes(), [&](NodeId node) {
+      return cluster().Serves(node) &&
+             cluster().health().HealthyFrom(node).value_or(Instant()) + settling <= Now();
+    });
+  }
+
+  const WorldOptions& options_ = cluster().options();
+  const LatencyModel& link_ = options_.link.latency;
+  // The longest delay until a healthy node receives the clock readings of the other nodes.
+  const Duration lag_max_ =
+      Seconds(1) + (link_.base + link_.jitter + link_.tail_max + options_.between_regions) * 2;
+  // The error of each node's wall clock, indexed by node id. Element 0 is unused.
+  std::vector<WallError> errors_ = std::vector<WallError>(options_.nodes + 1);
+  // How far the store's time may be ahead of the true time: the second greatest `offset_max` of all
+  // nodes, or the greatest if a node may be the only replica.
+  Duration ahead_max_;
+  int64_t drift_max_ = 0;
+};
+STORE_ORACLE(StoreTime, "the time is right",
+             "A single wrong clock expires no key early. With correct clocks, a time to live "
+             "begins at the true time and ends soon after its deadline.");
+
+}  // namespace
 }  // namespace paxosstore::sim

@@ -1,8 +1,24 @@
-#include "sim/store/oracles/traffic.h"
-
+// Oracle "no needless transfers": a replica sends values only where they can be of use.
+//
+// 1. A proposer sends a large value to a replica at most twice, until that replica answers. An
+//    answer that the value is still being written does not count.
+// 2. The reply to a replica that says that it holds the chosen value does not contain that value.
+// 3. A message that only notifies its receiver of a chosen value is not answered with a newer one.
+//    Two replicas would otherwise keep answering each other for as long as the object changes.
+// 4. Background repair adds no data to a connection in which too much is waiting already.
+//
+// These rules hold under all faults. Breaking one never gives a wrong answer, but under load it
+// makes a slow replica or a slow link slower still.
+#include <algorithm>
+#include <map>
 #include <span>
+#include <tuple>
 #include <utility>
-#include <variant>
+
+#include "absl/container/flat_hash_map.h"
+#include "core/replica/context/shard_options.h"
+#include "core/replica/shard.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -63,83 +79,166 @@ bool IsRepairData(const Message& request, const Message& reply) {
          HasChosenValue(*paxos);
 }
 
-}  // namespace
+class Traffic final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kThisBuild;
+  using Oracle::Oracle;
 
-Traffic::Traffic(Judge* judge, const ShardOptions& options)
-    : judge_(judge),
-      small_bytes_max_(options.small_value_bytes_max),
-      queued_bytes_max_(options.CappedBytes(kRepairQueueBytesMax)) {}
-
-void Traffic::OnDeliver(const Hop& hop, std::shared_ptr<const Message> message, uint64_t event,
-                        uint64_t queued_back) {
-  NoteAnswer(hop, *message);
-  last_ = {event, hop, std::move(message), queued_back};
-}
-
-void Traffic::OnSend(const Hop& hop, const Message& message, uint64_t event) {
-  CountCopy(hop, message);
-  if (last_.message != nullptr && last_.event == event && last_.hop.Back().Key() == hop.Key())
-    CheckReply(hop, message);
-}
-
-void Traffic::NoteAnswer(const Hop& hop, const Message& message) {
-  if (copies_.empty() || std::holds_alternative<Heartbeat>(message.body)) return;
-  ++heard_[hop.Key()];
-  const auto copies_of = [&](const std::string& object) {
-    const auto found = copies_.find(std::pair(hop.Back().Key(), object));
-    return found == copies_.end() ? nullptr : &found->second;
-  };
-  if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
-    if (Copies* copies = copies_of(paxos->object)) copies->unanswered = 0;
-  } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
-    if (Copies* copies = copies_of(reply->object)) copies->writing = reply->writing;
-  } else if (const auto* bundle = std::get_if<UnchangedBundle>(&message.body)) {
-    for (const ReadQuery& query : bundle->queries) {
-      if (Copies* copies = copies_of(query.object)) copies->writing = false;
+  void OnDeliver(const Hop& hop, const Message& message) override {
+    if (&message == cluster().delivered()) queued_back_ = cluster().Underway(hop.Back());
+    if (copies_.empty() || std::holds_alternative<Heartbeat>(message.body)) return;
+    ++heard_[hop.Key()];
+    const auto copies_of = [&](const std::string& object) {
+      const auto found = copies_.find(std::pair(hop.Back().Key(), object));
+      return found == copies_.end() ? nullptr : &found->second;
+    };
+    if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
+      if (Copies* copies = copies_of(paxos->object)) copies->unanswered = 0;
+    } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
+      if (Copies* copies = copies_of(reply->object)) copies->writing = reply->writing;
+    } else if (const auto* bundle = std::get_if<UnchangedBundle>(&message.body)) {
+      for (const ReadQuery& query : bundle->queries) {
+        if (Copies* copies = copies_of(query.object)) copies->writing = false;
+      }
     }
   }
-}
 
-void Traffic::CountCopy(const Hop& hop, const Message& message) {
-  const auto* paxos = std::get_if<PaxosMessage>(&message.body);
-  const SentState* sent = paxos == nullptr ? nullptr : ProposalIn(*paxos, hop.from);
-  if (sent == nullptr || ValueBytes(sent->value) <= small_bytes_max_) return;
-  const std::tuple proposal(paxos->entry, sent->accepted, message.configuration);
-  Copies& copies = copies_[std::pair(hop.Key(), paxos->object)];
-  if (copies.proposal != proposal) copies = {proposal};
-  const uint64_t heard = heard_[hop.Back().Key()];
-  if (std::exchange(copies.heard, heard) != heard && !copies.writing) copies.unanswered = 0;
-  if (++copies.unanswered <= kUnansweredCopiesMax) return;
-  Fail(hop,
-       copies.writing ? "repeats a large value that the receiver is still writing"
-                      : "repeats a large value although the receiver has not answered",
-       message);
-}
-
-void Traffic::CheckReply(const Hop& hop, const Message& reply) {
-  const Message& request = *last_.message;
-  if (last_.queued_back > queued_bytes_max_ && IsRepairData(request, reply)) {
-    return Fail(hop, "adds repair data to " + std::to_string(last_.queued_back) + " queued bytes",
-                reply);
+  void OnSend(const Hop& hop, const Message& message) override {
+    CountCopy(hop, message);
+    if (const Message* request = cluster().RepliedTo(hop)) CheckReply(hop, *request, message);
   }
-  const auto* read = std::get_if<ReadReply>(&reply.body);
-  if (read != nullptr && ReturnsHeldValue(request, *read))
-    return Fail(hop, "sends a value that the receiver holds", reply);
-  const auto* asked = std::get_if<PaxosMessage>(&request.body);
-  const auto* answer = std::get_if<PaxosMessage>(&reply.body);
-  // A message without an entry is a commit notice, which may belong to an earlier request.
-  if (asked == nullptr || answer == nullptr || answer->entry == EntryId() ||
-      !HasChosenValue(*answer)) {
-    return;
+
+ private:
+  // Counts how often one replica has sent its newest large proposal for an object to another one.
+  struct Copies {
+    std::tuple<EntryId, Ballot, ConfigurationId> proposal;
+    uint32_t unanswered = 0;
+    // The number of messages that had arrived from the receiver when the last copy was sent.
+    uint64_t heard = 0;
+    // True if the receiver's last answer said that it is still writing a large value to its disk.
+    bool writing = false;
+  };
+
+  void CountCopy(const Hop& hop, const Message& message) {
+    const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    const SentState* sent = paxos == nullptr ? nullptr : ProposalIn(*paxos, hop.from);
+    if (sent == nullptr || ValueBytes(sent->value) <= small_bytes_max_) return;
+    const std::tuple proposal(paxos->entry, sent->accepted, message.configuration);
+    Copies& copies = copies_[std::pair(hop.Key(), paxos->object)];
+    if (copies.proposal != proposal) copies = {proposal};
+    const uint64_t heard = heard_[hop.Back().Key()];
+    if (std::exchange(copies.heard, heard) != heard && !copies.writing) copies.unanswered = 0;
+    if (++copies.unanswered <= kUnansweredCopiesMax) return;
+    FailSend(hop,
+             copies.writing ? "repeats a large value that the receiver is still writing"
+                            : "repeats a large value although the receiver has not answered",
+             message);
   }
-  if (ReturnsHeldValue(*asked, *answer->chosen))
-    return Fail(hop, "sends a value that the receiver holds", reply);
-  if (OnlyTells(*asked, hop.to)) Fail(hop, "answers an answer", reply);
-}
 
-void Traffic::Fail(const Hop& hop, const std::string& what, const Message& message) {
-  judge_->Fail(kName, "n" + ToString(hop.from) + " " + what + ", to n" + ToString(hop.to) + ": " +
-                          ToString(message));
-}
+  void CheckReply(const Hop& hop, const Message& request, const Message& reply) {
+    if (queued_back_ > queued_bytes_max_ && IsRepairData(request, reply)) {
+      return FailSend(hop, "adds repair data to " + std::to_string(queued_back_) + " queued bytes",
+                      reply);
+    }
+    const auto* read = std::get_if<ReadReply>(&reply.body);
+    if (read != nullptr && ReturnsHeldValue(request, *read))
+      return FailSend(hop, "sends a value that the receiver holds", reply);
+    const auto* asked = std::get_if<PaxosMessage>(&request.body);
+    const auto* answer = std::get_if<PaxosMessage>(&reply.body);
+    // A message without an entry is a commit notice, which may belong to an earlier request.
+    if (asked == nullptr || answer == nullptr || answer->entry == EntryId() ||
+        !HasChosenValue(*answer)) {
+      return;
+    }
+    if (ReturnsHeldValue(*asked, *answer->chosen))
+      return FailSend(hop, "sends a value that the receiver holds", reply);
+    if (OnlyTells(*asked, hop.to)) FailSend(hop, "answers an answer", reply);
+  }
 
+  const uint64_t small_bytes_max_ = cluster().options().shard.small_value_bytes_max;
+  const uint64_t queued_bytes_max_ = cluster().options().shard.CappedBytes(kRepairQueueBytesMax);
+  uint64_t queued_back_ = 0;  // the bytes that were queued towards the sender at the last delivery
+  // The number of delivered messages other than heartbeats, by Hop::Key. Never iterated.
+  absl::flat_hash_map<uint64_t, uint64_t> heard_;
+  // The repetitions of large proposals, by Hop::Key and object name. Never iterated.
+  absl::flat_hash_map<std::pair<uint64_t, std::string>, Copies> copies_;
+};
+STORE_ORACLE(
+    Traffic, "no needless transfers",
+    "A replica does not resend a large value to a replica that is silent, is writing the value or "
+    "holds it. It does not answer an answer, and it adds no repair data to a full connection.");
+
+// A sender assumes that the receiver needs at least this long to write each byte of a value.
+constexpr Duration kTimeForEachByte = Nanoseconds(40);
+
+// A replica that was sent a large value a moment ago must not be made to get it again:
+//
+// 1. The notice that the value is chosen does not overtake the value in the connection. The
+//    receiver would ask for the value.
+// 2. Anti-entropy does not send the value to a replica that only lacks that notice.
+class LargeValues final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
+
+  void OnStart(NodeId node) override { sent_.erase(node); }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    const auto* paxos = std::get_if<PaxosMessage>(&message.body);
+    if (paxos == nullptr || may_evict_ || cluster().NewestOf(hop.shard).changed() ||
+        cluster().rare_choices_until() != Instant()) {
+      return;
+    }
+    auto& sent = sent_[hop.from];
+    if (paxos->accept_request.has_value()) {
+      const size_t bytes = ValueBytes(paxos->accept_request->value);
+      if (bytes > settings_.small_value_bytes_max)
+        sent[{hop.to, paxos->object}] = {paxos->entry, paxos->accept_request->accepted, Now(),
+                                         bytes};
+    }
+    if (sent.empty() || paxos->entry != EntryId() || !paxos->chosen.has_value()) return;
+    const auto found = sent.find({hop.to, paxos->object});
+    if (found == sent.end() || found->second.entry != paxos->chosen->entry ||
+        found->second.ballot != paxos->chosen->ballot) {
+      return;
+    }
+    if (paxos->chosen->value == nullptr) return CheckNotice(hop, message, found->second);
+    CheckRepair(hop, message, found->second);
+  }
+
+ private:
+  // The last large value that a replica has proposed to another one for an object.
+  struct Sent {
+    EntryId entry;
+    Ballot ballot;
+    Instant at;
+    size_t bytes = 0;
+  };
+
+  void CheckNotice(const Hop& hop, const Message& message, const Sent& sent) {
+    const bool is_fresh = Now() - sent.at < kTimeForEachByte * static_cast<int64_t>(sent.bytes);
+    if (is_fresh && cluster().RepliedTo(hop) == nullptr && cluster().Underway(hop) > 0) {
+      FailSend(hop, "sends a notice that may overtake its value", message);
+    }
+  }
+
+  void CheckRepair(const Hop& hop, const Message& message, const Sent& sent) {
+    const Message* const request = cluster().RepliedTo(hop);
+    const auto* digest = request == nullptr ? nullptr : std::get_if<VersionDigest>(&request->body);
+    if (digest == nullptr || Now() - sent.at > settings_.anti_entropy_every / 2) return;
+    const auto item =
+        std::ranges::find(digest->items, *ObjectOf(message), &VersionDigest::Item::object);
+    if (item != digest->items.end() && item->chosen.Next() == sent.entry)
+      FailSend(hop, "repairs with a value that it has just sent", message);
+  }
+
+  const ShardOptions& settings_ = cluster().options().shard;
+  // Eviction sends the commit notice at once, and forgets which values were sent.
+  const bool may_evict_ = settings_.resident_objects_max < ShardOptions().resident_objects_max ||
+                          settings_.resident_bytes_max < ShardOptions().resident_bytes_max;
+  std::map<NodeId, std::map<std::pair<NodeId, std::string>, Sent>> sent_;  // by sender
+};
+STORE_ORACLE_PART(LargeValues, "no needless transfers");
+
+}  // namespace
 }  // namespace paxosstore::sim

@@ -7,13 +7,11 @@
 // 3. The replica with the oldest claim does not wait for younger ones.
 #include <algorithm>
 #include <map>
-#include <optional>
-#include <string>
-#include <variant>
+#include <utility>
 
-#include "sim/store/oracles/monitors.h"
-#include "sim/store/oracles/waits.h"
-#include "sim/store/shards/fault_free.h"
+#include "core/replica/context/shard_options.h"
+#include "sim/store/oracles/fault_free.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -22,15 +20,17 @@ namespace {
 // the disk behind their records for longer than a claim lasts.
 constexpr size_t kBusyObjectsMax = 12;
 
-class TurnsMonitor final : public Monitor {
+class TurnsRules final : public Oracle {
  public:
-  explicit TurnsMonitor(World* world) : world_(*world), settings_(world->options().shard) {}
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
 
   void OnStart(NodeId node) override {
     for (auto& [name, object] : objects_) object.replicas.erase(node);
   }
 
-  void OnRequest(NodeId node, uint64_t ticket, const Request& request) override {
+  void OnRequest(const ServedCall& call, const Request& request) override {
+    const NodeId node = call.replica->node();
     if (!request.id.IsNamedByClient() || !MayWrite(request) || MayWait(request)) return;
     Object& object = objects_[request.object];
     // Rule 1 does not apply to a retry, because its first attempt may have taken effect and been
@@ -41,32 +41,34 @@ class TurnsMonitor final : public Monitor {
       for (auto& [its_ticket, write] : replica.writes)
         write.must_not_expire &= write.client != request.id.client;
     }
-    ReplicaHost& host = world_.HostOf(node, request.object);
+    ObservedReplica& host = *call.replica;
     if (host.shard() == nullptr || !host.shard()->configuration().Holds(node, request.object))
       return;
     Replica& replica = object.replicas[node];
     // An object whose tombstone was removed has the version of its slot, which may be higher.
     const DiskModel::QuietReads quiet(&host.disk());
     const bool is_current = replica.version != EntryId() && request.id.since >= replica.version &&
-                            host.replica().Inspect(request.object).chosen == replica.version;
-    replica.writes[ticket] = {request.id.client, world_.now(), is_current && !is_repeated};
+                            host.process().Inspect(request.object).chosen == replica.version;
+    replica.writes[call.ticket] = {request.id.client, Now(), is_current && !is_repeated};
   }
 
-  void OnResult(NodeId node, uint64_t ticket, std::string_view name,
-                const Result& result) override {
+  void OnResult(const ServedCall& call, const Result& result) override {
+    const NodeId node = call.replica->node();
+    const std::string& name = call.object;
     const auto object = objects_.find(name);
     if (object == objects_.end()) return;
     Replica& replica = object->second.replicas[node];
-    const auto write = replica.writes.extract(ticket);
+    const auto write = replica.writes.extract(call.ticket);
     replica.passed_over_at.reset();
     replica.claim.reset();
     if (write.empty() || !write.mapped().must_not_expire || result.outcome != Outcome::kExpired)
       return;
     if (IsJudged(name, write.mapped().at))
-      Fail(node, name, "has seen every entry, but lets a write expire: " + result.reason);
+      FailAt(node, name, "has seen every entry, but lets a write expire: " + result.reason);
   }
 
-  void OnChosen(NodeId node, std::string_view name, EntryId entry, const Value& value) override {
+  void OnChosen(NodeId node, const ObjectTrack& track, EntryId entry, const Value& value) override {
+    const std::string& name = track.name;
     const auto found = objects_.find(name);
     if (found == objects_.end()) return;
     Object& object = found->second;
@@ -85,16 +87,16 @@ class TurnsMonitor final : public Monitor {
       replica.claim.reset();
       return;
     }
-    if (!replica.passed_over_at.has_value()) replica.passed_over_at = world_.now();
+    if (!replica.passed_over_at.has_value()) replica.passed_over_at = Now();
     const Instant since = *replica.passed_over_at;
-    if (replica.has_claimed || world_.now() - since < settings_.resend_after * 5 / 4) return;
-    world_.AfterEvent([this, node, since, found, &replica] {
+    if (replica.has_claimed || Now() - since < settings_.resend_after * 5 / 4) return;
+    cluster().AfterEvent([this, node, since, found, &replica] {
       // The write may have been chosen in an entry that the replica has skipped. Its result then
       // comes in this same event, and clears `passed_over_at`.
       if (replica.has_claimed || !replica.passed_over_at.has_value()) return;
       if (MayClaim(found->second) && IsJudged(found->first, since))
-        Fail(node, found->first,
-             "has been passed over since " + ToString(since) + ", but claims no entry");
+        FailAt(node, found->first,
+               "has been passed over since " + ToString(since) + ", but claims no entry");
     });
   }
 
@@ -102,9 +104,9 @@ class TurnsMonitor final : public Monitor {
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     if (paxos == nullptr || !paxos->claim.has_value()) return;
     const Duration lasts =
-        Microseconds(paxos->claim->pause_us) + LongestRoundTrip(world_.options()) * 2;
+        Microseconds(paxos->claim->pause_us) + LongestRoundTrip(cluster().options()) * 2;
     objects_[paxos->object].replicas[hop.to].others[hop.from] = {paxos->claim->since,
-                                                                 world_.now() + lasts * 5 / 4};
+                                                                 Now() + lasts * 5 / 4};
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
@@ -123,12 +125,12 @@ class TurnsMonitor final : public Monitor {
     if (paxos->claim.has_value()) {
       Replica& replica = object.replicas[hop.from];
       replica.has_claimed = true;
-      if (!replica.claim.has_value()) replica.claim = {paxos->claim->since, world_.now()};
+      if (!replica.claim.has_value()) replica.claim = {paxos->claim->since, Now()};
       return;
     }
     // While an entry is open, proposers may rightly back off for long.
     if (object.proposed <= object.chosen) CheckOldestClaim(found->first, object);
-    object.active_at = world_.now();
+    object.active_at = Now();
     if (!paxos->accept_request.value_or(paxos->state).promised.IsNone())
       object.proposed = std::max(object.proposed, paxos->entry);
   }
@@ -170,50 +172,46 @@ class TurnsMonitor final : public Monitor {
   }
 
   bool IsJudged(std::string_view object, Instant since) {
-    return ConfigurationOfObject(world_, object) == ConfigurationId() &&
-           IsUndisturbedSince(world_, since);
+    return ConfigurationOfObject(cluster(), object) == ConfigurationId() &&
+           IsUndisturbedSince(cluster(), since);
   }
 
   // Checks rule 3. Before it proposes, the claimant may have to learn the last entry, finish a read
   // and store its promise. The promise may wait for 48 syncs, as in
   // sim/store/oracles/gap_bounds.cc.
   void CheckOldestClaim(const std::string& name, const Object& object) {
-    const LatencyModel& sync = world_.options().disk.sync_latency;
-    const Duration bound =
-        LongestRoundTrip(world_.options()) * 3 + (sync.base + sync.jitter) * 48 + Milliseconds(5);
-    if (world_.now() - object.active_at <= bound || !MayClaim(object)) return;
-    if (world_.options().objects.size() > kBusyObjectsMax) return;
+    const LatencyModel& sync = cluster().options().disk.sync_latency;
+    const Duration bound = LongestRoundTrip(cluster().options()) * 3 +
+                           (sync.base + sync.jitter) * 48 + Milliseconds(5);
+    if (Now() - object.active_at <= bound || !MayClaim(object)) return;
+    if (cluster().options().objects.size() > kBusyObjectsMax) return;
     for (const auto& [node, replica] : object.replicas) {
       if (!replica.claim.has_value() || replica.writes.empty()) continue;
       // A claim that is older than every open write may belong to a forwarded write, whose end this
-      // monitor does not see.
+      // oracle does not see.
       if (replica.claim->time < replica.writes.begin()->second.at) continue;
       const Instant from = std::max(object.active_at, replica.claim->time);
       const auto goes_first = [&, own = std::pair(replica.claim->since, node)](const auto& other) {
         return other.second.time >= from && std::pair(other.second.since, other.first) < own;
       };
-      if (world_.now() - from <= bound || std::ranges::any_of(replica.others, goes_first)) continue;
+      if (Now() - from <= bound || std::ranges::any_of(replica.others, goes_first)) continue;
       if (IsJudged(name, from))
-        Fail(node, name,
-             "has the oldest claim, but has proposed nothing for " + ToString(world_.now() - from));
+        FailAt(node, name,
+               "has the oldest claim, but has proposed nothing for " + ToString(Now() - from));
     }
   }
 
-  void Fail(NodeId node, std::string_view object, const std::string& what) {
-    world_.judge().Fail(kTurnsName, std::string(object) + ": n" + ToString(node) + " " + what);
+  void FailAt(NodeId node, std::string_view object, const std::string& what) {
+    Fail(std::string(object) + ": n" + ToString(node) + " " + what);
   }
 
-  World& world_;
-  const ShardOptions& settings_;
+  const ShardOptions& settings_ = cluster().options().shard;
   std::map<std::string, Object, std::less<>> objects_;
   // The sequence number of each client's last write.
   std::map<ClientId, uint64_t> sequences_;
 };
+STORE_ORACLE(TurnsRules, "writers take turns",
+             "A write that waits for a busy object neither expires nor starves.");
 
 }  // namespace
-
-std::unique_ptr<Monitor> MakeTurnsMonitor(World* world) {
-  return std::make_unique<TurnsMonitor>(world);
-}
-
 }  // namespace paxosstore::sim

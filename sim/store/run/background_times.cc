@@ -58,7 +58,7 @@ Duration ExchangeTime(const WorldOptions& options) {
 
 BackgroundTimes BackgroundTimesOf(World& world) {
   const ShardOptions& shard = world.options().shard;
-  const uint64_t objects = world.watch().ledger().objects().size();
+  const uint64_t objects = world.oracles().ledger().objects().size();
   const EngineStats engine = LargestEngine(world);
   const auto collections = static_cast<int64_t>(engine.objects);
   const Duration exchange = ExchangeTime(world.options());

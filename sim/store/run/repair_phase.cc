@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "sim/store/oracles/convergence.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/background_writer.h"
 #include "sim/store/run/end_phases.h"

@@ -6,8 +6,8 @@
 #include "sim/store/clients/client_pool.h"
 #include "sim/store/oracles/budgets.h"
 #include "sim/store/oracles/convergence.h"
-#include "sim/store/oracles/monitors.h"
 #include "sim/store/oracles/probe/power_cut_probe.h"
+#include "sim/store/oracles/right_to_stall.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/end_phases.h"
 #include "sim/store/run/fault_plan.h"
@@ -35,14 +35,15 @@ class ShardRun final : public ScenarioRun {
                  recorder_ == nullptr ? nullptr : recorder_->clients(), LoadLua(&world_.judge()),
                  &cuts_) {
     Attach(&world_, &injector_, recorder_.get(), &world_.history());
+    if (options_.guests == nullptr) world_.oracles().Enable(Needs::kShards);
     if (options_.hear || recorder_ != nullptr || injector_.listens()) {
-      world_.watch().set_tap([this](const sim::Report& heard) {
+      world_.oracles().set_tap([this](const sim::Report& heard) {
         if (recorder_ != nullptr) recorder_->Hear(heard);
         injector_.Hear(heard);
         if (options_.hear) options_.hear(world_.now(), heard);
       });
     }
-    if (buggifies()) world_.no_gap().SetRareChoicesUntil(Health::kForEver);
+    if (buggifies()) world_.SetRareChoicesUntil(Health::kForEver);
   }
 
  private:
@@ -75,7 +76,6 @@ class ShardRun final : public ScenarioRun {
 
   World world_;
   const std::unique_ptr<StoreRecorder> recorder_;  // null unless the run is recorded
-  const std::vector<std::unique_ptr<Monitor>> monitors_ = AttachMonitors(&world_);
   PowerCutProbe probe_;
   StoreInjector injector_;
   ClientPool clients_;
@@ -88,7 +88,7 @@ class ShardRun final : public ScenarioRun {
 
 Duration ShardRun::BeginGrace(Duration grace) {
   cuts_.Heal();
-  if (buggifies()) world_.no_gap().SetRareChoicesUntil(world_.now());
+  if (buggifies()) world_.SetRareChoicesUntil(world_.now());
   messages_at_healing_ = world_.network().total().sent;
   // A link is down until its connection has been made again, which may outlast a short grace
   // period.
@@ -144,7 +144,7 @@ void ShardRun::Converge() {
     oracle = kConvergenceName;
     difference = world_.FindDivergence();
     if (!difference.has_value()) {
-      oracle = RequestsEnd::kName;
+      oracle = "all requests end";
       difference = world_.FindOpenRequest();
     }
     if (!difference.has_value()) return;
@@ -153,8 +153,8 @@ void ShardRun::Converge() {
 }
 
 void ShardRun::CheckHistory() {
-  world_.watch().exactly_once().CheckAll();
-  const RequestLog& requests = world_.command_watch().requests;
+  world_.oracles().OnEnd();
+  const RequestLog& requests = world_.requests();
   requests.AddHints(&world_.history());
   if (options_.guests == nullptr) requests.AddTimes(&world_.history());
   CheckLinearizability();
@@ -166,7 +166,7 @@ void ShardRun::CheckBudgets() {
   const WorldOptions& options = world_.options();
   Spent spent;
   spent.operations = clients_.counters().attempts;
-  spent.objects = world_.watch().ledger().objects().size();
+  spent.objects = world_.oracles().ledger().objects().size();
   spent.starts = world_.starts();
   spent.shards = uint64_t{options.nodes} * world_.placement().shards();
   spent.nodes = options.nodes;
@@ -175,7 +175,7 @@ void ShardRun::CheckBudgets() {
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
   spent.messages = sent - (buggifies() ? messages_at_healing_.value_or(sent) : 0);
-  if (!buggifies()) spent.highest_round = HighestRound(world_.watch().ledger());
+  if (!buggifies()) spent.highest_round = HighestRound(world_.oracles().ledger());
   spent.resident_beyond = world_.resident_beyond();
   const std::optional<std::string> over = OverBudget(spent);
   if (over.has_value()) judge().Fail(kBudgetsName, *over);
@@ -209,9 +209,9 @@ void ShardRun::AddPhases() {
 
 void ShardRun::AddCounters(RunReport* report) {
   for (const NodeId node : world_.nodes()) report->damaged_nodes += world_.undamaged(node) ? 0 : 1;
-  report->entries_chosen = world_.watch().ledger().EntriesChosen();
+  report->entries_chosen = world_.oracles().ledger().EntriesChosen();
   report->probed_images = probe_.images();
-  const LatenciesByFault& latencies = world_.no_gap().latencies();
+  const LatenciesByFault& latencies = world_.latencies();
   for (size_t i = 0; i < latencies.size(); ++i) {
     if (latencies[i] != Latencies()) report->latencies.emplace(kNodeFaultNames[i], latencies[i]);
   }

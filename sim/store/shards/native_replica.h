@@ -72,6 +72,7 @@ class NativeReplica final : public Replica {
     return shard()->InspectElements(object);
   }
 
+  bool is_open() const { return host_.stores().entries != nullptr; }
   Router& router() { return host_.router(); }
   Shard* shard() const { return host_.shard(); }
   const EntryStore& entries() const { return *host_.stores().entries; }

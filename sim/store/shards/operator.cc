@@ -39,7 +39,7 @@ void Operator::Take(Order order, Duration timeout) {
   if (orders_.empty() && rivals_.empty()) WorkLater();
   if (timeout == Duration()) return orders_.push_back(std::move(order));
   has_competed_ = true;
-  world_->no_gap().SetZones({});  // A group of four may now lack its joint quorum.
+  world_->joint_zones().clear();  // A group of four may now lack its joint quorum.
   order.give_up_at = world_->now() + timeout;
   order.rounds = rivals_.size() + 1;
   rivals_.push_back(std::move(order));
@@ -51,7 +51,7 @@ void Operator::WorkLater() {
       rules_.CheckLegal(shard, world_->NewestOf(shard));
       if (has_competed_) continue;
       rules_.CheckZones(world_->NewestOf(shard));
-      if (world_->no_gap().knows_zones()) rules_.CheckJointQuorums(world_->NewestOf(shard));
+      if (!world_->joint_zones().empty()) rules_.CheckJointQuorums(world_->NewestOf(shard));
     }
     if (!orders_.empty() && Work(orders_.front())) orders_.pop_front();
     for (auto rival = rivals_.begin(); rival != rivals_.end();) {
@@ -193,7 +193,7 @@ std::optional<std::string> Operator::FindUnfinished() const {
 }
 
 std::optional<std::string> Operator::FindLeftover() const {
-  for (const ObjectTrack& object : world_->watch().ledger().objects()) {
+  for (const ObjectTrack& object : world_->oracles().ledger().objects()) {
     for (const NodeId node : world_->MembersOf(world_->placement().ShardOfObject(object.name))) {
       if (object.members.IsHeldBy(node)) continue;
       ReplicaHost& host = world_->HostOf(node, object.name);

@@ -5,7 +5,7 @@
 
 #include "core/forward/stop_notices.h"
 #include "core/replica/requests/requests.h"
-#include "sim/store/shards/fault_free.h"
+#include "sim/store/oracles/fault_free.h"
 
 namespace paxosstore::sim {
 namespace {

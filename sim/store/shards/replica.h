@@ -19,7 +19,6 @@
 #include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
 #include "core/wire/frame.h"
-#include "sim/store/oracles/promise.h"
 #include "storage/engines/engine_options.h"
 #include "storage/options.h"
 
@@ -48,12 +47,6 @@ struct ReplicaOptions {
   storage::StoreOptions store;
   storage::EngineOptions engines;
 };
-
-// The name of the oracle which checks that a restarted storage engine still has everything that it
-// had reported as durable.
-ORACLE_PROMISE(kEngineKeepsName, "an engine keeps what it has told",
-               "Data that a storage engine has reported as durable survives a power cut, even "
-               "though the other replicas could restore it.");
 
 class Replica {
  public:

@@ -66,7 +66,7 @@ struct WorldOptions {
   // slower.
   bool wire = false;
   // If true, the oracle "no gap" requires most answers to be as fast as without faults
-  // (oracles/no_gap.h). Set it only if clients rarely compete for an object.
+  // (oracles/no_gap.cc). Set it only if clients rarely compete for an object.
   bool full_pace = false;
   // The longest time for which a healthy node may answer no waiting client. Zero means that the
   // bound is derived from the settings (gap_bounds.h).

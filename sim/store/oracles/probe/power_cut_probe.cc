@@ -15,7 +15,7 @@ namespace paxosstore::sim {
 PowerCutProbe::PowerCutProbe(World* world, const ProbeOptions& options)
     : world_(world), options_(options) {
   if (!options_.any()) return;
-  if (options_.one_boundary_in > 0) world_->watch().set_state_book(&book_);
+  if (options_.one_boundary_in > 0) world_->oracles().set_state_book(&book_);
   for (const NodeId node : world_->nodes()) {
     for (const ShardId shard : world_->shards()) {
       machines_.push_back({node, shard, std::make_unique<DamageProbe>(world, node, shard)});
@@ -27,7 +27,7 @@ PowerCutProbe::PowerCutProbe(World* world, const ProbeOptions& options)
 }
 
 PowerCutProbe::~PowerCutProbe() {
-  if (options_.one_boundary_in > 0) world_->watch().set_state_book(nullptr);
+  if (options_.one_boundary_in > 0) world_->oracles().set_state_book(nullptr);
   for (const Machine& machine : machines_) {
     world_->host(machine.node, machine.shard).disk().set_on_boundary(nullptr);
   }
@@ -147,7 +147,7 @@ void PowerCutProbe::TryImage(const Machine& machine, Choices& choices) {
 }
 
 std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntryStore& store) const {
-  std::vector<ObjectTrack>& objects = world_->watch().ledger().objects();
+  std::vector<ObjectTrack>& objects = world_->oracles().ledger().objects();
   uint64_t written = 0;
   for (size_t index = 0; index < objects.size(); ++index) {
     if (world_->placement().ShardOfObject(objects[index].name) != machine.shard) continue;
@@ -173,7 +173,7 @@ std::optional<std::string> PowerCutProbe::Judge(const Machine& machine, EntrySto
 std::optional<std::string> PowerCutProbe::JudgeObject(const Machine& machine, size_t index,
                                                       const LogState& state) const {
   const NodeId node = machine.node;
-  ObjectTrack& object = world_->watch().ledger().objects()[index];
+  ObjectTrack& object = world_->oracles().ledger().objects()[index];
   // After disk errors, a store may discard its votes and mark the object as recovering. It then
   // recovers them from the other replicas, so the image does not have to contain them.
   if (state.recovering && world_->host(node, machine.shard).disk().errors_given() > 0)

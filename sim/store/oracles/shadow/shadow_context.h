@@ -20,6 +20,10 @@ ORACLE_PROMISE(kElementsKeptName, "log and engine keep the elements",
                "An engine is never ahead of the durable log, and neither of them discards data "
                "that the other still needs.");
 
+ORACLE_PROMISE(kElementsAgreeName, "elements agree",
+               "Replicas whose engines have applied the same entry of an object hold the same "
+               "elements of it.");
+
 struct ShadowContext {
   // Reports a failure of the oracle with this name.
   std::function<void(const char* oracle, const std::string& what)> fail;

@@ -97,8 +97,9 @@ void StoreShadow::CheckAgreement(std::string_view stored_as) {
   if (options_.digests->try_emplace({std::string(object), entry}, digest).first->second == digest) {
     return;
   }
-  context_.fail("elements agree", std::string(object) + ": the elements as of entry " +
-                                      ToString(entry) + " differ from those of an earlier replica");
+  context_.fail(kElementsAgreeName, std::string(object) + ": the elements as of entry " +
+                                        ToString(entry) +
+                                        " differ from those of an earlier replica");
 }
 
 void StoreShadow::CheckRelease(std::string_view object, EntryId upto) {

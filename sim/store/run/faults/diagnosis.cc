@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "sim/store/shards/world_bounds.h"
+#include "sim/store/oracles/gap_bounds.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -25,7 +25,7 @@ void RegisterHandlers(auto& targets, auto FaultKindRow::*of_level) {
 
 StoreInjector::StoreInjector(World* world, FaultPlan plan)
     : Injector(world, std::move(plan)), shards_(new ShardTargets{{*world, *this}, *world}) {
-  world->no_gap().Begin();
+  world->SetFaultsKnown();
   RegisterHandlers(*shards_, &FaultKindRow::shards);
 }
 

@@ -7,13 +7,6 @@
 
 #include "absl/strings/ascii.h"
 #include "sim/store/model/history/linearizability.h"
-#include "sim/store/oracles/chosen_agreement.h"
-#include "sim/store/oracles/chosen_kept.h"
-#include "sim/store/oracles/durable_before_visible.h"
-#include "sim/store/oracles/exactly_once.h"
-#include "sim/store/oracles/one_value_per_ballot.h"
-#include "sim/store/oracles/promises_monotone.h"
-#include "sim/store/oracles/views_within_actual.h"
 #include "sim/store/run/trace/report_subjects.h"
 
 namespace paxosstore::sim {
@@ -21,12 +14,11 @@ namespace {
 
 constexpr uint64_t kSearchBudget = 2'000'000;
 
-// Returns true for the oracles that check the reports to the Watch.
+// Returns true for the oracles that check the reports to the Oracles.
 bool OfTheWatch(std::string_view oracle) {
   constexpr std::array<std::string_view, 7> kNames = {
-      ChosenAgreement::kName,   ChosenKept::kName,        DurableBeforeVisible::kName,
-      ExactlyOnce::kName,       OneValuePerBallot::kName, PromisesMonotone::kName,
-      ViewsWithinActual::kName,
+      "one chosen value",     "chosen never forgotten", "durable before visible", "exactly once",
+      "one value per ballot", "promises monotone",      "views within actual",
   };
   return std::find(kNames.begin(), kNames.end(), oracle) != kNames.end();
 }
@@ -82,7 +74,7 @@ void FailureRecorder::Hear(const Report& report) {
 void FailureRecorder::Finish(const Failure& failure) {
   TracedFailure traced;
   traced.failure = failure;
-  // An oracle of the Watch checks a report as soon as it arrives, so the last report is relevant
+  // An oracle of the Oracles checks a report as soon as it arrives, so the last report is relevant
   // only if it came in the failing event. Checks at the end of a run have no report.
   const bool told = last_.has_value() && heard_.event == failure.moment.event &&
                     heard_.time == failure.moment.time;

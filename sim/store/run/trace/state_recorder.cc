@@ -27,13 +27,12 @@ std::string WordsOf(const EntryRecord& record, const std::string& value) {
 
 }  // namespace
 
-StateRecorder::StateRecorder(TraceBook* book, Watch* watch) : book_(book), watch_(watch) {
-  watch_->set_on_chosen([this](const ObjectTrack& object, EntryId entry, const EntryTrack& track) {
-    OnEntryChosen(object, entry, track);
-  });
+StateRecorder::StateRecorder(TraceBook* book, Oracles* oracles) : book_(book), oracles_(oracles) {
+  oracles_->set_on_chosen([this](const ObjectTrack& object, EntryId entry,
+                                 const EntryTrack& track) { OnEntryChosen(object, entry, track); });
 }
 
-StateRecorder::~StateRecorder() { watch_->set_on_chosen(nullptr); }
+StateRecorder::~StateRecorder() { oracles_->set_on_chosen(nullptr); }
 
 StateRecorder::Held& StateRecorder::At(ObjectIndex object, NodeId node, Where where) {
   if (held_.size() <= object) held_.resize(object + 1);

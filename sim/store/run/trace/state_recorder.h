@@ -18,7 +18,7 @@ namespace paxosstore::sim {
 
 class StateRecorder {
  public:
-  StateRecorder(TraceBook* book, Watch* watch);
+  StateRecorder(TraceBook* book, Oracles* oracles);
   ~StateRecorder();
 
   // Records the change of replica state that `report` describes. Call this before the oracles check
@@ -55,7 +55,7 @@ class StateRecorder {
   Held Of(const LogState& state);
 
   TraceBook* const book_;
-  Watch* const watch_;
+  Oracles* const oracles_;
   // The last recorded state of each replica, indexed by [object][node].
   std::vector<std::array<Places, kNodesMax>> held_;
 };

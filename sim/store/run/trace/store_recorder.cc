@@ -23,7 +23,7 @@ StoreRecorder::StoreRecorder(World* world, Trace* trace)
     : Recorder(world, trace),
       world_(world),
       book_(world, this, &world->history(), world->options(), trace),
-      states_(&book_, &world->watch()),
+      states_(&book_, &world->oracles()),
       operations_(&book_),
       failure_(&book_, &operations_) {}
 

@@ -4,7 +4,7 @@
 //   World world(seed, options);
 //   Trace trace;
 //   StoreRecorder recorder(&world, &trace);
-//   world.watch().set_tap([&](const Report& report) { recorder.Hear(report); });
+//   world.oracles().set_tap([&](const Report& report) { recorder.Hear(report); });
 //   ...
 //   recorder.Finish();
 //
@@ -31,7 +31,7 @@ class StoreRecorder final : public Recorder {
   // Returns the observer to pass to ClientContext::observer.
   ClientObserver* clients() { return &operations_; }
   // Records the change of replica state that `report` describes. The caller must pass every report
-  // that the oracles receive, from a callback set with Watch::set_tap.
+  // that the oracles receive, from a callback set with Oracles::set_tap.
   void Hear(const Report& report);
   // Completes the trace with the run's end time and its failure, if any. Call this at the end of
   // the run. The caller must fill Trace::scenario, Trace::clients and Trace::replay.

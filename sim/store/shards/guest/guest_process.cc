@@ -15,7 +15,6 @@
 #include <utility>
 
 #include "sim/store/oracles/convergence.h"
-#include "sim/store/oracles/requests_end.h"
 #include "sim/store/shards/guest/terms.h"
 #include "sim/store/shards/replica.h"
 #include "storage/log/file_format.h"
@@ -34,8 +33,10 @@ struct Need {
 };
 // The oracles that cannot check a guest unless it answers the given question.
 constexpr std::array kNeeds = {
-    Need{guest::Look::COUNTERS, RequestsEnd::kName}, Need{guest::Look::APPLIED, kEngineKeepsName},
-    Need{guest::Look::MADE_ANEW, kEngineKeepsName},  Need{guest::Look::HELD, kConvergenceName},
+    Need{guest::Look::COUNTERS, "all requests end"},
+    Need{guest::Look::APPLIED, "an engine keeps what it has told"},
+    Need{guest::Look::MADE_ANEW, "an engine keeps what it has told"},
+    Need{guest::Look::HELD, kConvergenceName},
     Need{guest::Look::ELEMENTS, kConvergenceName},
 };
 

@@ -5,9 +5,8 @@
 #include <string>
 
 #include "core/replica/context/shard_options.h"
-#include "sim/store/oracles/backlog_limit.h"
 #include "sim/store/oracles/idle.h"
-#include "sim/store/oracles/traffic.h"
+#include "tests/sim/store/oracles/played_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -24,25 +23,30 @@ class BackgroundWorkTest : public testing::Test {
   const Hop there_{NodeId(1), ShardId(0), NodeId(2)};
   const Ballot ballot_ = FastBallot(NodeId(1));
   const ValuePtr large_ = ValueOf(20'000);
-  Judge judge_{[] { return Moment{}; }};
+  PlayedCluster cluster_{{"no needless transfers"}};
+  Judge& judge_ = cluster_.judge();
 };
 
 class TrafficTest : public BackgroundWorkTest {
  protected:
   // Node 1 sends in an event of its own.
+  void Send(const Message& message) {
+    cluster_.ObserveEventEnd();
+    Respond(message);
+  }
   void Propose(const ValuePtr& value) {
     PaxosMessage message;
     message.object = "k";
     message.entry = EntryId(1);
     message.accept_request = SentState{ballot_, ballot_, value};
-    traffic_.OnSend(there_, Message(message), ++event_);
+    Send(Message(message));
   }
   // Node 1 gets a message from node 2.
   void Deliver(Message message, uint64_t queued = 0) {
-    traffic_.OnDeliver(there_.Back(), std::make_shared<const Message>(std::move(message)), ++event_,
-                       queued);
+    cluster_.underway = queued;
+    cluster_.ObserveDelivery(there_.Back(), std::make_shared<const Message>(std::move(message)));
   }
-  void Respond(const Message& message) { traffic_.OnSend(there_, message, event_); }
+  void Respond(const Message& message) { cluster_[there_.from].OnSend(there_.to, message); }
   Message ReplyWith(std::optional<SentChosen> newer, bool writing = false) const {
     return Message(ReadReply{"k", 7, EntryId(), {}, false, std::move(newer), writing});
   }
@@ -55,9 +59,6 @@ class TrafficTest : public BackgroundWorkTest {
     message.chosen = SentChosen{EntryId(entry), ballot_, large_};
     return Message(message);
   }
-
-  Traffic traffic_{&judge_, ShardOptions()};
-  uint64_t event_ = 0;
 };
 
 TEST_F(TrafficTest, OnlySmallValuesAreRepeatedToASilentReplica) {
@@ -91,11 +92,11 @@ TEST_F(TrafficTest, APrepareMayShowAnEarlierVote) {
   message.state = {ballot_, ballot_, large_};
   for (int i = 0; i < 3; ++i) {
     ++message.state.promised.round;
-    traffic_.OnSend(there_, Message(message), ++event_);
+    Send(Message(message));
   }
   EXPECT_FALSE(judge_.failed());
   message.state.promised = ballot_;
-  for (int i = 0; i < 3; ++i) traffic_.OnSend(there_, Message(message), ++event_);
+  for (int i = 0; i < 3; ++i) Send(Message(message));
   EXPECT_TRUE(judge_.failed());
 }
 
@@ -141,37 +142,37 @@ TEST_F(BackgroundWorkTest, OnlyPeriodicMessagesAtTheirRateLeaveAClusterQuiet) {
 }
 
 TEST_F(BackgroundWorkTest, AStalledReplicaStopsAcceptingAtItsLimit) {
-  BacklogLimit limit(&judge_, NodeId(1), {.backlog_bytes_max = 30'000});
+  PlayedCluster cluster({"budgets kept"},
+                        [](WorldOptions& o) { o.shard.backlog_bytes_max = 30'000; });
   uint64_t entry = 0;
   const auto accept = [&](Instant stalled_until) {
-    limit.OnStalledWrite("k", EntryId(++entry), {ballot_, ballot_, large_}, stalled_until);
+    cluster[NodeId(1)].disk().StallUntil(stalled_until);
+    cluster[NodeId(1)].OnState("k", EntryId(++entry), {ballot_, ballot_, large_});
   };
   for (int i = 0; i < 4; ++i) accept(At(1000));
   for (int i = 0; i < 4; ++i) accept(At(2000));
-  EXPECT_FALSE(judge_.failed());
+  EXPECT_FALSE(cluster.judge().failed());
   accept(At(2000));
-  EXPECT_TRUE(judge_.failed());
+  EXPECT_TRUE(cluster.judge().failed());
 }
 
 TEST_F(BackgroundWorkTest, WritesAreRefusedWhileTooManyProposalsHaveTimedOut) {
-  BacklogLimit limit(&judge_, NodeId(1), {.backlog_bytes_max = 4096});
-  Instant now;
+  PlayedCluster cluster({"budgets kept"},
+                        [](WorldOptions& o) { o.shard.backlog_bytes_max = 4096; });
   const auto write = [&](const std::string& key, Outcome outcome) {
     const Request request{
         key, {std::get<model::Command>(model::ParseCommand({"SET", key, "v"}))}, {}};
-    ResultFn done = limit.Checked(
-        request, [&now] { return now; }, [](const Result&) {});
-    now = now + Seconds(4);
-    std::move(done)({outcome, {}, EntryId(), "timed out"});
+    const ServedCall call = cluster.Begin(request, cluster.time);
+    cluster.End(call, {outcome, {}, EntryId(), "timed out"}, call.at + Seconds(4));
   };
   write("a", Outcome::kUnknown);
   write("b", Outcome::kUnknown);
   write("c", Outcome::kRefused);
-  limit.OnChosen("a");
+  cluster[NodeId(1)].OnChosen("a", EntryId(1), Value());
   write("c", Outcome::kUnknown);
-  EXPECT_FALSE(judge_.failed());
+  EXPECT_FALSE(cluster.judge().failed());
   write("d", Outcome::kUnknown);
-  EXPECT_TRUE(judge_.failed());
+  EXPECT_TRUE(cluster.judge().failed());
 }
 
 }  // namespace

@@ -1,4 +1,3 @@
-#include "sim/store/oracles/chosen_agreement.h"
 
 #include "tests/sim/store/oracles/watch_fixture.h"
 
@@ -25,21 +24,21 @@ TEST_F(ChosenAgreementTest, AcceptsTheSameValueAtASecondBallot) {
 TEST_F(ChosenAgreementTest, RejectsAClaimBeforeAMajorityHoldsIt) {
   DurableAccept(1, 1, At(1, 1), a_);
   Chosen(1, 1, a_);
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, DoesNotAddUpAcceptsAtDifferentBallots) {
   DurableAccept(1, 1, At(1, 1), a_);
   DurableAccept(2, 1, At(2, 1), a_);
   Chosen(1, 1, a_);
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, DoesNotCountANodeTwice) {
   DurableAccept(1, 1, At(1, 1), a_);
   DurableAccept(1, 1, At(1, 1), a_);
   Chosen(1, 1, a_);
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, RejectsASecondMajorityForAnotherValue) {
@@ -47,20 +46,20 @@ TEST_F(ChosenAgreementTest, RejectsASecondMajorityForAnotherValue) {
   DurableAccept(2, 1, At(2, 2), b_);
   ExpectFine();  // nobody has chosen it
   DurableAccept(3, 1, At(2, 2), b_);
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, RejectsAClaimOfAnotherValue) {
   ChooseFirst();
   Chosen(3, 1, b_);
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, RejectsTheRightValueWithAWrongContent) {
   ChooseFirst();
   Chosen(1, 1, a_);
   Chosen(2, 1, MakeValue(1, 1, "changed"));
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, EveryFieldOfAValueIsPartOfItsContent) {
@@ -77,7 +76,7 @@ TEST_F(ChosenAgreementTest, RejectsAStoredMarkOverAnotherAccept) {
   ChooseFirst();
   DurableAccept(3, 1, At(2, 2), b_);
   DurableAccept(3, 2, At(1, 1), MakeValue(1, 2), true);  // "what I accepted at 1 is chosen"
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, RejectsASentClaimOfAnUnchosenBallot) {
@@ -87,13 +86,13 @@ TEST_F(ChosenAgreementTest, RejectsASentClaimOfAnUnchosenBallot) {
   message.object = "k";
   message.chosen = SentChosen{EntryId(1), At(2, 2), nullptr};
   Send(3, 1, message);
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 TEST_F(ChosenAgreementTest, RejectsARecoveredValueThatWasNeverChosen) {
   ChooseFirst();
   Recover(3, 1, b_, {});
-  ExpectFailure(ChosenAgreement::kName);
+  ExpectFailure("one chosen value");
 }
 
 }  // namespace

@@ -1,6 +1,4 @@
-#include "sim/store/oracles/chosen_kept.h"
 
-#include "sim/store/oracles/promises_monotone.h"
 #include "tests/sim/store/oracles/watch_fixture.h"
 
 namespace paxosstore::sim {
@@ -18,14 +16,14 @@ TEST_F(ChosenKeptTest, AcceptsARestartThatForgetsNothing) {
 TEST_F(ChosenKeptTest, RejectsAMajorityThatHoldsItNoMore) {
   ChooseFirst();  // on nodes 1 and 2
   Recover(1, 0, nullptr, {At(1, 1), {}, nullptr});
-  ExpectFailure(ChosenKept::kName);
+  ExpectFailure("chosen never forgotten");
 }
 
 TEST_F(ChosenKeptTest, LeavesToOthersAnAcceptThatAMajorityHoldsWithout) {
   ChooseFirst();
   DurableAccept(3, 1, At(1, 1), a_);
   Recover(1, 0, nullptr, {At(1, 1), {}, nullptr});
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(ChosenKeptTest, AnAcceptBelowTheBallotOfChoiceDoesNotHoldIt) {
@@ -33,7 +31,7 @@ TEST_F(ChosenKeptTest, AnAcceptBelowTheBallotOfChoiceDoesNotHoldIt) {
   DurableAccept(1, 1, At(2, 1), a_);
   DurableAccept(2, 1, At(2, 1), a_);
   Recover(2, 0, nullptr, {At(2, 1), {}, nullptr});
-  ExpectFailure(ChosenKept::kName);
+  ExpectFailure("chosen never forgotten");
 }
 
 TEST_F(ChosenKeptTest, KnowingALaterEntryIsHoldingTheEarlier) {
@@ -50,7 +48,7 @@ TEST_F(ChosenKeptTest, AWholeDiskThatIsEmptyAgainIsMissed) {
   DurableAccept(1, 2, At(0, 1), b_, true);
   DurableAccept(3, 2, At(0, 1), b_);
   Recover(3, 0, nullptr, {});
-  ExpectFailure(ChosenKept::kName);
+  ExpectFailure("chosen never forgotten");
 }
 
 }  // namespace

@@ -2,10 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "sim/store/oracles/request_log.h"
-#include "sim/store/oracles/size_limit.h"
-#include "sim/store/oracles/store_time.h"
 #include "sim/store/oracles/transactions.h"
 #include "tests/sim/store/history/history_builder.h"
+#include "tests/sim/store/oracles/played_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -20,12 +19,13 @@ model::ObjectState StateAt(int64_t stamp_ms, int64_t expired_upto_ms) {
 // Three nodes at a true time of 50,000 ms.
 struct StoreTimeTest : testing::Test {
   bool Accepts(int64_t stamp_ms, int64_t expired_upto_ms, const std::vector<uint32_t>& ahead = {}) {
-    Judge judge{[] { return Moment(); }};
-    StoreTime oracle(&judge, {3, WallTime{0}, Seconds(1), false, [this] { return settled; }});
-    for (const uint32_t node : ahead) oracle.OnJump(NodeId(node), Seconds(60));
-    oracle.OnEvaluating(NodeId(1), "k", StateAt(stamp_ms, expired_upto_ms),
-                        Instant() + Seconds(50));
-    return !judge.failed();
+    PlayedCluster cluster({"the time is right"});
+    if (settled) cluster.SetFaultsKnown();
+    for (const uint32_t node : ahead) cluster.ObserveClockFault(NodeId(node), Seconds(60), 0);
+    cluster.time = Instant() + Seconds(50);
+    const int64_t start = stamp_ms == model::kNoTime ? 0 : SimClock::kWallStart.ms;
+    cluster[NodeId(1)].OnEvaluating("k", StateAt(start + stamp_ms, start + expired_upto_ms));
+    return !cluster.judge().failed();
   }
   bool settled = false;
 };
@@ -54,15 +54,15 @@ struct SizeLimitTest : testing::Test {
   void Choose(uint64_t entry, size_t bytes) {
     Value value;
     value.payload.resize(bytes);
-    oracle.OnChosen("k", EntryId(entry), value);
+    cluster[NodeId(1)].OnChosen("k", EntryId(entry), value);
   }
   ResultFn Append() {
-    return oracle.Checked({"k", {MakeCommand("APPEND k x")}, {}}, [](Result) {});
+    return cluster[NodeId(1)].OnRequest({"k", {MakeCommand("APPEND k x")}, {}}, [](Result) {}, {});
   }
 
   const Result too_large{Outcome::kRefused, {}, {}, "the key would hold more than 1000", true};
-  Judge judge{[] { return Moment(); }};
-  SizeLimit oracle{&judge, 1000};
+  PlayedCluster cluster{{"size limit"}, [](WorldOptions& o) { o.shard.object_bytes_max = 1000; }};
+  Judge& judge = cluster.judge();
 };
 
 TEST_F(SizeLimitTest, NoEntryGrowsBeyondIt) {

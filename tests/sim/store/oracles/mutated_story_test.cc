@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "sim/store/oracles/watch.h"
+#include "sim/store/oracles/oracles.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/oracles/mutation.h"
 #include "tests/sim/store/oracles/naive_judge.h"
@@ -21,15 +21,16 @@ const std::vector<Story>& Stories() {
   return kStories;
 }
 
-// What a fresh watch makes of these reports, followed by a look at the whole history.
+// What fresh oracles make of these reports, followed by a look at the whole history.
 std::optional<Failure> Retell(const Story& story, const std::vector<const Report*>& reports) {
   size_t told = 0;
   History history = story.history();
   Judge judge([&told] { return Moment{{}, told}; });
-  Watch watch(&judge, &history, Story::kNodes);
-  for (const std::string& object : story.objects()) watch.Intern(object);
-  for (; told < reports.size() && !judge.failed(); ++told) Tell(watch, *reports[told]);
-  if (!judge.failed()) watch.exactly_once().CheckAll();
+  Oracles oracles(&judge, &history, Story::kNodes);
+  oracles.Enable(Needs::kVotes);
+  for (const std::string& object : story.objects()) oracles.Intern(object);
+  for (; told < reports.size() && !judge.failed(); ++told) Tell(oracles, *reports[told]);
+  if (!judge.failed()) oracles.OnEnd();
   return judge.failure();
 }
 
@@ -49,10 +50,10 @@ struct Tally {
   size_t made = 0, rejected = 0, illegal = 0, legal = 0;
 };
 
-// Where no rule is at hand: the watch and its naive twin have to agree.
+// Where no rule is at hand: the oracles and their naive twin have to agree.
 void Compare(const Story& story, const Edit& edit, const std::optional<Failure>& failure) {
   const std::set<std::string> offended = OffendedOracles(story.Retold(Edited(story, edit)));
-  if (failure.has_value() && failure->oracle == ExactlyOnce::kName) return;  // has no twin
+  if (failure.has_value() && failure->oracle == "exactly once") return;  // has no twin
   ASSERT_EQ(failure.has_value(), !offended.empty()) << Show(story, edit, failure);
   if (!failure.has_value()) return;
   ASSERT_EQ(offended.count(failure->oracle), 1u) << Show(story, edit, failure);
@@ -128,18 +129,21 @@ void TryOperations(Change change, size_t* made) {
     // The effects, as the story tells them.
     History told = story.history();
     Judge judge([made] { return Moment{{}, *made}; });
-    Watch watch(&judge, &told, Story::kNodes);
-    for (const std::string& object : story.objects()) watch.Intern(object);
-    for (const Report& report : story.reports()) Tell(watch, report);
+    Oracles oracles(&judge, &told, Story::kNodes);
+    oracles.Enable(Needs::kVotes);
+    for (const std::string& object : story.objects()) oracles.Intern(object);
+    for (const Report& report : story.reports()) Tell(oracles, report);
     for (uint32_t object = 0; object < told.objects(); ++object) {
       for (size_t i = 0; i < told.of(object).size(); ++i) {
         History changed = told;
         if (!change(changed.of(object)[i])) continue;
         ++*made;
         Judge again([made] { return Moment{{}, *made}; });
-        ExactlyOnce(&again, &changed).CheckAll();
+        Oracles at_end(&again, &changed, Story::kNodes);
+        at_end.Enable(Needs::kVotes);
+        at_end.OnEnd();
         ASSERT_TRUE(again.failed()) << ToString(changed.of(object)[i]);
-        EXPECT_EQ(again.failure()->oracle, ExactlyOnce::kName);
+        EXPECT_EQ(again.failure()->oracle, "exactly once");
       }
     }
   }

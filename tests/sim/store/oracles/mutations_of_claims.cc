@@ -1,14 +1,13 @@
 // Lies about what is chosen: learnt, sent, answered; and about the requests in it.
 #include "core/paxoslog/request_window.h"
 #include "sim/store/model/history/sequential.h"
-#include "sim/store/oracles/exactly_once.h"
 #include "tests/sim/store/oracles/mutation.h"
 #include "tests/sim/store/oracles/oracle_names.h"
 
 namespace paxosstore::sim {
 namespace {
 
-constexpr const char* kOnce = ExactlyOnce::kName;
+constexpr const char* kOnce = "exactly once";
 
 using ChangeChosen = std::optional<bool> (*)(const Story&, size_t i, ChosenReport&);
 Mutation OfChosen(const char* name, const char* oracle, ChangeChosen change) {

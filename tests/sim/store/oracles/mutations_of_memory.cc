@@ -1,5 +1,4 @@
 // Lies about acceptors' memory; and changes that are none: what may happen twice, or unseen.
-#include "sim/store/oracles/promises_monotone.h"
 #include "tests/sim/store/oracles/mutation.h"
 #include "tests/sim/store/oracles/naive_judge.h"
 
@@ -8,16 +7,15 @@ namespace {
 
 using ChangeState = std::optional<bool> (*)(const Story&, size_t i, StateReport&);
 Mutation OfState(const char* name, ChangeState change) {
-  return {name,
-          {PromisesMonotone::kName},
-          [change](const Story& story, size_t i) -> std::optional<Edit> {
-            const auto* report = ReportAt<StateReport>(story, i);
-            if (report == nullptr) return std::nullopt;
-            StateReport altered = *report;
-            const std::optional<bool> illegal = change(story, i, altered);
-            if (!illegal.has_value()) return std::nullopt;
-            return Altered(i, std::move(altered), *illegal);
-          }};
+  return {
+      name, {"promises monotone"}, [change](const Story& story, size_t i) -> std::optional<Edit> {
+        const auto* report = ReportAt<StateReport>(story, i);
+        if (report == nullptr) return std::nullopt;
+        StateReport altered = *report;
+        const std::optional<bool> illegal = change(story, i, altered);
+        if (!illegal.has_value()) return std::nullopt;
+        return Altered(i, std::move(altered), *illegal);
+      }};
 }
 
 // The state of the same entry before this one.
@@ -123,8 +121,8 @@ std::vector<Mutation> MutationsOfMemory() {
       OfState("accept below the promise", AcceptBelowThePromise),
       OfState("change what is known to be chosen", ChangeWhatIsChosen),
       OfState("change it on another node", OtherNode),
-      {"change in the wrong order", {PromisesMonotone::kName}, SwapStates},
-      {"change unseen", {PromisesMonotone::kName}, DropState},
+      {"change in the wrong order", {"promises monotone"}, SwapStates},
+      {"change unseen", {"promises monotone"}, DropState},
   };
 }
 

@@ -1,5 +1,4 @@
 // Lies in what platters hold: lost, changed, misattributed records, and recoveries that forget.
-#include "sim/store/oracles/chosen_kept.h"
 #include "tests/sim/store/oracles/mutation.h"
 #include "tests/sim/store/oracles/naive_judge.h"
 #include "tests/sim/store/oracles/oracle_names.h"
@@ -27,7 +26,7 @@ Mutation OfRecord(const char* name, std::vector<std::string> oracles, ChangeReco
 }
 // A disk that forgot may be one too many.
 Mutation OfRecovery(const char* name, const char* oracle, ChangeRecovery change) {
-  return Of<RecoveredReport>(name, {oracle, ChosenKept::kName}, change);
+  return Of<RecoveredReport>(name, {oracle, "chosen never forgotten"}, change);
 }
 
 std::optional<Edit> DropRecord(const Story& story, size_t i) {
@@ -162,7 +161,7 @@ std::optional<bool> RecoverOtherContent(const Story& story, size_t, RecoveredRep
 
 std::vector<Mutation> MutationsOfRecords() {
   const std::vector<std::string> any = {kVisible,  kViews,    kAgreement,
-                                        kMonotone, kOneValue, ChosenKept::kName};
+                                        kMonotone, kOneValue, "chosen never forgotten"};
   return {
       {"lose a durable record", any, DropRecord},
       OfRecord("hold it on another platter", any, OtherPlatter),

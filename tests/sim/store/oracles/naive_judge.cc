@@ -4,7 +4,7 @@
 #include <tuple>
 #include <variant>
 
-#include "sim/store/oracles/watch.h"
+#include "sim/store/oracles/oracles.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -27,18 +27,18 @@ class NaiveJudge {
 
   void Claim(const std::string& object, EntryId entry, std::optional<ProposalId> id) {
     Demand(story_.ChosenBefore(i_, object, entry) && story_.ChosenId(object, entry) == id,
-           ChosenAgreement::kName);
+           "one chosen value");
   }
   void ClaimWhole(const std::string& object, EntryId entry, const Value& value) {
     Claim(object, entry, value.id);
     const ValueStamp stamp = StampOf(value);
     const auto [it, added] = contents_.try_emplace({object, entry}, stamp.digest);
-    Demand(it->second == stamp.digest, ChosenAgreement::kName);
+    Demand(it->second == stamp.digest, "one chosen value");
   }
   // All that is seen at one ballot has one value.
   void Sight(const std::string& object, EntryId entry, Ballot ballot, ProposalId id) {
     const auto [it, added] = values_.try_emplace({object, entry, ballot}, id);
-    Demand(it->second == id, OneValuePerBallot::kName);
+    Demand(it->second == id, "one value per ballot");
   }
   void Reveal(const std::string& object, EntryId entry, NodeId node, const SentState& state,
               const char* oracle) {
@@ -59,17 +59,16 @@ class NaiveJudge {
     if (const auto* paxos = std::get_if<PaxosMessage>(&r.message.body)) {
       if (paxos->chosen.has_value()) SendChosen(paxos->object, *paxos->chosen);
       if (paxos->entry == EntryId()) return;
-      Reveal(paxos->object, paxos->entry, r.from, paxos->state, DurableBeforeVisible::kName);
+      Reveal(paxos->object, paxos->entry, r.from, paxos->state, "durable before visible");
       const SentState view{paxos->view.promised, paxos->view.accepted, nullptr};
-      Reveal(paxos->object, paxos->entry, r.to, view, ViewsWithinActual::kName);
+      Reveal(paxos->object, paxos->entry, r.to, view, "views within actual");
       if (!paxos->accept_request.has_value() || paxos->accept_request->value == nullptr) return;
       Sight(paxos->object, paxos->entry, paxos->accept_request->accepted,
             paxos->accept_request->value->id);
     } else if (const auto* reply = std::get_if<ReadReply>(&r.message.body)) {
       Answer(reply->object, reply->chosen);
       if (reply->newer.has_value()) SendChosen(reply->object, *reply->newer);
-      Reveal(reply->object, reply->chosen.Next(), r.from, reply->pending,
-             DurableBeforeVisible::kName);
+      Reveal(reply->object, reply->chosen.Next(), r.from, reply->pending, "durable before visible");
     } else if (const auto* bundle = std::get_if<UnchangedBundle>(&r.message.body)) {
       for (const ReadQuery& query : bundle->queries) Answer(query.object, query.chosen);
     }
@@ -77,7 +76,7 @@ class NaiveJudge {
 
   void Answer(const std::string& object, EntryId version) {
     if (version == EntryId()) return;
-    Demand(story_.ChosenBefore(i_, object, version), DurableBeforeVisible::kName);
+    Demand(story_.ChosenBefore(i_, object, version), "durable before visible");
   }
   void See(const AnswerReport& r) { Answer(r.object, r.version); }
 
@@ -85,23 +84,23 @@ class NaiveJudge {
     const StateReport* last = story_.StateBefore(i_, r.node, r.object);
     AcceptorState before = recovered_[{r.node, r.object}];
     EntryId entry = story_.KnownBefore(i_, r.node, r.object).Next();
-    Demand(r.entry >= entry, PromisesMonotone::kName);
+    Demand(r.entry >= entry, "promises monotone");
     if (last != nullptr) {
       before = last->state;
       entry = last->entry;
-      Demand(r.entry >= entry, PromisesMonotone::kName);
+      Demand(r.entry >= entry, "promises monotone");
     } else if (recovered_at_[{r.node, r.object}] != r.entry) {
       before = {};
     }
     if (last != nullptr && entry != r.entry) before = {};
     const bool rises = r.state.promised >= before.promised && r.state.accepted >= before.accepted;
-    Demand(rises, PromisesMonotone::kName);
+    Demand(rises, "promises monotone");
     Demand(r.state.accepted == before.accepted || r.state.accepted == r.state.promised,
-           PromisesMonotone::kName);
+           "promises monotone");
   }
 
   void See(const ChosenReport& r) {
-    Demand(r.entry > story_.KnownBefore(i_, r.node, r.object), PromisesMonotone::kName);
+    Demand(r.entry > story_.KnownBefore(i_, r.node, r.object), "promises monotone");
     ClaimWhole(r.object, r.entry, r.value);
   }
 
@@ -113,14 +112,14 @@ class NaiveJudge {
     if (record.previous_is_chosen) {
       const EntryId previous = record.entry.Previous();
       const auto held = story_.LastAcceptBefore(i_, r.node, record.object, previous);
-      Demand(held.has_value(), ChosenAgreement::kName);
+      Demand(held.has_value(), "one chosen value");
       Claim(record.object, previous, held);
     }
     const Ballot promise = story_.PromiseBefore(i_, r.node, record.object, record.entry);
-    Demand(record.promised >= promise, PromisesMonotone::kName);
+    Demand(record.promised >= promise, "promises monotone");
     if (record.kind != EntryRecord::Kind::kAccept) return;
     Demand(record.accepted >= story_.HighestAcceptBefore(i_, r.node, record.object, record.entry),
-           PromisesMonotone::kName);
+           "promises monotone");
     Sight(record.object, record.entry, record.accepted, record.value->id);
   }
 
@@ -130,17 +129,17 @@ class NaiveJudge {
     const EntryId pending = state.chosen.Next();
     Reveal(r.object, pending, r.node,
            {state.pending.promised, state.pending.accepted, state.pending.value},
-           DurableBeforeVisible::kName);
-    Demand(state.chosen >= story_.StoredBefore(i_, r.node, r.object), PromisesMonotone::kName);
+           "durable before visible");
+    Demand(state.chosen >= story_.StoredBefore(i_, r.node, r.object), "promises monotone");
     Demand(state.pending.promised >= story_.PromiseBefore(i_, r.node, r.object, pending),
-           PromisesMonotone::kName);
+           "promises monotone");
     Demand(state.pending.accepted >= story_.HighestAcceptBefore(i_, r.node, r.object, pending),
-           PromisesMonotone::kName);
+           "promises monotone");
     for (uint64_t e = 1; e <= 3; ++e) {
       const EntryId later(pending.value() + e);
-      Demand(story_.PromiseBefore(i_, r.node, r.object, later).IsNone(), PromisesMonotone::kName);
+      Demand(story_.PromiseBefore(i_, r.node, r.object, later).IsNone(), "promises monotone");
     }
-    Demand(FewMissTheChosen(r.object), ChosenKept::kName);
+    Demand(FewMissTheChosen(r.object), "chosen never forgotten");
     recovered_[{r.node, r.object}] = state.pending;
     recovered_at_[{r.node, r.object}] = pending;
   }

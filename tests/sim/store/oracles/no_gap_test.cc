@@ -1,6 +1,7 @@
-#include "sim/store/oracles/no_gap.h"
 
 #include <gtest/gtest.h>
+
+#include "tests/sim/store/oracles/played_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -10,31 +11,28 @@ const Result kDone = Ended(Outcome::kOk), kUnknown = Ended(Outcome::kUnknown);
 
 struct NoGapTest : testing::Test {
   NoGapTest() {
-    no_gap.Begin();
+    cluster.SetFaultsKnown();
     Answer(0, 900);  // a new cluster may need time
   }
 
   static Instant At(int64_t ms) { return Instant() + Milliseconds(ms); }
   // A read at node 1.
   void Answer(int64_t from_ms, int64_t to_ms) {
-    answers.End(answers.Begin({}, At(from_ms)), kDone, At(to_ms));
+    cluster.End(cluster.Begin({}, At(from_ms)), kDone, At(to_ms));
   }
-  const Latencies& While(NodeFault node_fault) const {
-    return no_gap.latencies()[static_cast<size_t>(node_fault)];
+  const Latencies& While(NodeFault node_fault) {
+    return cluster.latencies()[static_cast<size_t>(node_fault)];
   }
 
-  Judge judge{[] { return Moment(); }};
-  const Placement placement{{NodeId(1), NodeId(2), NodeId(3)}, 1};
-  Health health{3};
-  NoGap no_gap{&judge,
-               &placement,
-               &health,
-               {.healthy_for = Milliseconds(500),
-                .silence = Milliseconds(100),
-                .request = Milliseconds(200),
-                .full_pace = true,
-                .timing = {Milliseconds(2), Milliseconds(1)}}};
-  Answers answers{&no_gap, NodeId(1), ShardId(0)};
+  PlayedCluster cluster{{"no gap"},
+                        nullptr,
+                        GapBounds{.healthy_for = Milliseconds(500),
+                                  .silence = Milliseconds(100),
+                                  .request = Milliseconds(200),
+                                  .full_pace = true,
+                                  .timing = {Milliseconds(2), Milliseconds(1)}}};
+  Judge& judge = cluster.judge();
+  Health& health = cluster.health();
 };
 
 TEST_F(NoGapTest, WhoIsWellWithAMajorityMayNotBeSilent) {
@@ -54,12 +52,12 @@ TEST_F(NoGapTest, WhoAilsMayBeSilent) {
 TEST_F(NoGapTest, AMajorityCountsAgainWhenItHasBeenWellForAWhile) {
   health.BeginFault(NodeId(3), NodeFault::kDown);
   health.BeginFault(NodeId(2), NodeFault::kPaused);
-  answers.Begin({}, At(1000));
-  answers.Check(At(3000));
+  cluster.Begin({}, At(1000));
+  cluster.Tick(At(3000));
   health.EndFault(NodeId(3), NodeFault::kDown, At(3000));
-  answers.Check(At(3600));
+  cluster.Tick(At(3600));
   EXPECT_FALSE(judge.failed());
-  answers.Check(At(3601));
+  cluster.Tick(At(3601));
   EXPECT_TRUE(judge.failed());
 }
 
@@ -74,24 +72,24 @@ TEST_F(NoGapTest, ANodeIsWellWhenItsLastAilmentHasEnded) {
 }
 
 TEST_F(NoGapTest, SilenceIsTheTimeBetweenTwoAnswersWhileSomebodyWaits) {
-  const Answers::Asked first = answers.Begin({}, At(1000)), second = answers.Begin({}, At(1005));
-  answers.End(first, kDone, At(1010));
-  answers.End(second, kUnknown, At(1020));
-  answers.Begin({}, At(1030));
-  answers.Check(At(1060));
+  const ServedCall first = cluster.Begin({}, At(1000)), second = cluster.Begin({}, At(1005));
+  cluster.End(first, kDone, At(1010));
+  cluster.End(second, kUnknown, At(1020));
+  cluster.Begin({}, At(1030));
+  cluster.Tick(At(1060));
   EXPECT_EQ(While(NodeFault::kNone).longest_gap, Milliseconds(30))
       << "between 1020 and 1030 nobody waited";
   EXPECT_FALSE(judge.failed());
-  answers.Check(At(1200));
+  cluster.Tick(At(1200));
   EXPECT_TRUE(judge.failed());
 }
 
 TEST_F(NoGapTest, OneRequestMayNotStarveWhileOthersAreAnswered) {
-  const Answers::Asked first = answers.Begin({}, At(1000)), second = answers.Begin({}, At(1000));
+  const ServedCall first = cluster.Begin({}, At(1000)), second = cluster.Begin({}, At(1000));
   for (int ms = 1000; ms < 1200; ms += 50) Answer(ms, ms + 1);
-  answers.End(first, kDone, At(1200));
+  cluster.End(first, kDone, At(1200));
   EXPECT_FALSE(judge.failed());
-  answers.End(second, kUnknown, At(1201));
+  cluster.End(second, kUnknown, At(1201));
   EXPECT_TRUE(judge.failed());
 }
 
@@ -118,8 +116,8 @@ TEST_F(NoGapTest, LatenciesAreKeptByWhatAilsTheOthers) {
 // The settings are those of a real node, so a request may be idle for 42 ms.
 struct IdleTest : testing::Test {
   IdleTest() {
-    no_gap.Begin();
-    answers.End(answers.Begin(Get(), At(0)), kDone, At(10));
+    cluster.SetFaultsKnown();
+    cluster.End(cluster.Begin(Get(), At(0)), kDone, At(10));
   }
 
   static Instant At(int64_t ms) { return Instant() + Milliseconds(ms); }
@@ -133,58 +131,57 @@ struct IdleTest : testing::Test {
     message.object = "k";
     message.entry = EntryId(entry);
     message.state.promised = {round, NodeId(node)};
-    no_gap.OnSend(NodeId(node), Message(message), At(ms));
+    cluster.time = At(ms);
+    cluster[NodeId(node)].OnSend(NodeId(3), Message(message));
   }
 
-  Judge judge{[] { return Moment(); }};
-  const Placement placement{{NodeId(1), NodeId(2), NodeId(3)}, 1};
-  Health health{3};
-  NoGap no_gap{&judge, &placement, &health, BoundsOf({Microseconds(400), Microseconds(200)})};
-  Answers answers{&no_gap, NodeId(1), ShardId(0)};
+  PlayedCluster cluster{{"no gap"}, nullptr, BoundsOf({Microseconds(400), Microseconds(200)})};
+  Judge& judge = cluster.judge();
+  Health& health = cluster.health();
 };
 
 TEST_F(IdleTest, ARequestMayNotWaitForATimeOut) {
-  answers.End(answers.Begin(Set(), At(1000)), kDone, At(1035));
+  cluster.End(cluster.Begin(Set(), At(1000)), kDone, At(1035));
   EXPECT_FALSE(judge.failed());
-  const Answers::Asked asked = answers.Begin(Set(), At(2000));
+  const ServedCall asked = cluster.Begin(Set(), At(2000));
   Propose(1, 1, 1, 2000);
   Propose(1, 1, 1, 2060);  // The same ballot is sent again.
-  answers.End(asked, kDone, At(2061));
+  cluster.End(asked, kDone, At(2061));
   EXPECT_TRUE(judge.failed());
 }
 
 TEST_F(IdleTest, AFailedReplicaMayCostTwoTimeOuts) {
   health.BeginFault(NodeId(3), NodeFault::kDown);
-  answers.End(answers.Begin(Get(), At(1000)), kDone, At(1150));
+  cluster.End(cluster.Begin(Get(), At(1000)), kDone, At(1150));
   EXPECT_FALSE(judge.failed());
-  answers.End(answers.Begin(Get(), At(2000)), kDone, At(2170));
+  cluster.End(cluster.Begin(Get(), At(2000)), kDone, At(2170));
   EXPECT_TRUE(judge.failed());
 }
 
 TEST_F(IdleTest, CompetingBallotsAreAReasonToWait) {
-  const Answers::Asked asked = answers.Begin(Set(), At(1000));
+  const ServedCall asked = cluster.Begin(Set(), At(1000));
   for (uint32_t i = 0; i < 3; ++i) Propose(1 + i % 2, 1, 1 + i, 1000 + 20 * i);
-  answers.End(asked, kDone, At(1500));
+  cluster.End(asked, kDone, At(1500));
   EXPECT_FALSE(judge.failed());
 }
 
 TEST_F(IdleTest, AnotherNodeMayNotOvertakeARequestForEver) {
-  const Answers::Asked first = answers.Begin(Get(), At(1000));
+  const ServedCall first = cluster.Begin(Get(), At(1000));
   for (uint32_t i = 0; i < 10; ++i) Propose(2, 1 + i, 0, 1000 + 10 * i);
-  answers.End(first, kDone, At(1100));
+  cluster.End(first, kDone, At(1100));
   EXPECT_FALSE(judge.failed());
-  const Answers::Asked second = answers.Begin(Get(), At(2000));
+  const ServedCall second = cluster.Begin(Get(), At(2000));
   for (uint32_t i = 0; i < 30; ++i) Propose(2, 11 + i, 0, 2000 + 10 * i);
-  answers.End(second, kDone, At(2300));
+  cluster.End(second, kDone, At(2300));
   EXPECT_TRUE(judge.failed());
 }
 
 TEST_F(IdleTest, ANodeMayRefuseOnlyWithoutAMajority) {
   health.BeginFault(NodeId(3), NodeFault::kDown);
   health.BeginFault(NodeId(2), NodeFault::kPaused, At(1000));
-  answers.End(answers.Begin(Set(), At(1500)), Ended(Outcome::kRefused), At(1500));
+  cluster.End(cluster.Begin(Set(), At(1500)), Ended(Outcome::kRefused), At(1500));
   EXPECT_FALSE(judge.failed());
-  answers.End(answers.Begin(Set(), At(2500)), Ended(Outcome::kRefused), At(2500));
+  cluster.End(cluster.Begin(Set(), At(2500)), Ended(Outcome::kRefused), At(2500));
   EXPECT_TRUE(judge.failed());
 }
 
@@ -193,11 +190,11 @@ TEST_F(IdleTest, ANodeMustRefuseDataOnceItHasHeardThatMostDisksAreFull) {
     health.BeginFault(node, NodeFault::kFullDisk);
     health.NoteFull(node, At(1000));
   }
-  answers.End(answers.Begin(Set(), At(1500)), kDone, At(1505));
-  answers.End(answers.Begin(Get(), At(3000)), kDone, At(3001));
-  answers.End(answers.Begin(Set(), At(3100)), Ended(Outcome::kRefused), At(3100));
+  cluster.End(cluster.Begin(Set(), At(1500)), kDone, At(1505));
+  cluster.End(cluster.Begin(Get(), At(3000)), kDone, At(3001));
+  cluster.End(cluster.Begin(Set(), At(3100)), Ended(Outcome::kRefused), At(3100));
   EXPECT_FALSE(judge.failed());
-  answers.End(answers.Begin(Set(), At(3200)), kDone, At(3205));
+  cluster.End(cluster.Begin(Set(), At(3200)), kDone, At(3205));
   EXPECT_TRUE(judge.failed());
 }
 

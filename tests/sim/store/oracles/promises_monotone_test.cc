@@ -1,4 +1,3 @@
-#include "sim/store/oracles/promises_monotone.h"
 
 #include "tests/sim/store/oracles/watch_fixture.h"
 
@@ -20,13 +19,13 @@ TEST_F(PromisesMonotoneTest, AcceptsARisingLife) {
 TEST_F(PromisesMonotoneTest, RejectsAPromiseThatGoesBackInMemory) {
   State(1, 1, At(2, 1));
   State(1, 1, At(1, 3));
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsAnAcceptBelowThePromise) {
   State(1, 1, At(2, 1));
   State(1, 1, At(2, 1), At(1, 2), a_);
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsAStateThatChangesAfterItsEntryIsChosen) {
@@ -34,20 +33,20 @@ TEST_F(PromisesMonotoneTest, RejectsAStateThatChangesAfterItsEntryIsChosen) {
   ChooseFirst();
   Chosen(1, 1, a_);
   State(1, 1, At(2, 1), At(1, 1), a_);
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsLearningAnEntryTwice) {
   ChooseFirst();
   Chosen(1, 1, a_);
   Chosen(1, 1, a_);
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsAPromiseThatGoesBackOnThePlatter) {
   DurablePromise(1, 1, At(2, 1));
   DurablePromise(1, 1, At(1, 3));
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, AcceptsARecoveryOfAllThatWasDurable) {
@@ -61,27 +60,27 @@ TEST_F(PromisesMonotoneTest, AcceptsARecoveryOfAllThatWasDurable) {
 TEST_F(PromisesMonotoneTest, RejectsARecoveryThatForgotAPromise) {
   DurablePromise(1, 1, At(2, 1));
   Recover(1, 0, nullptr, {});
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsARecoveryThatForgotAnAccept) {
   DurableAccept(1, 1, At(1, 1), a_);
   Recover(1, 0, nullptr, {At(1, 1), {}, nullptr});
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsARecoveryThatForgotAnEntry) {
   ChooseFirst();
   DurableAccept(1, 2, At(1, 1), b_, true);
   Recover(1, 0, nullptr, {At(1, 1), At(1, 1), a_});
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 TEST_F(PromisesMonotoneTest, RejectsARecoveryThatForgotWhatItHadStoredAsChosen) {
   ChooseFirst();
   DurableChosen(3, 1, a_);
   Recover(3, 0, nullptr, {});
-  ExpectFailure(PromisesMonotone::kName);
+  ExpectFailure("promises monotone");
 }
 
 using OneValuePerBallotTest = WatchTest;
@@ -95,7 +94,7 @@ TEST_F(OneValuePerBallotTest, AcceptsOneValueSeenInManyPlaces) {
 TEST_F(OneValuePerBallotTest, RejectsTwoValuesOnTwoPlatters) {
   DurableAccept(1, 1, At(1, 1), a_);
   DurableAccept(2, 1, At(1, 1), b_);
-  ExpectFailure(OneValuePerBallot::kName);
+  ExpectFailure("one value per ballot");
 }
 
 // The owner of entry 1 crashed before its disk held the accept, hence before anybody heard of it.
@@ -114,7 +113,7 @@ TEST_F(OneValuePerBallotTest, RejectsAProposalThatChangesItsValue) {
   ExpectFine();
   message.accept_request->value = b_;
   Send(1, 3, message);
-  ExpectFailure(OneValuePerBallot::kName);
+  ExpectFailure("one value per ballot");
 }
 
 }  // namespace

@@ -5,45 +5,68 @@
 
 #include "core/paxoslog/request_window.h"
 #include "sim/store/oracles/convergence.h"
-#include "sim/store/oracles/exactly_once.h"
-#include "sim/store/oracles/requests_end.h"
 #include "tests/sim/store/history/history_builder.h"
+#include "tests/sim/store/oracles/played_cluster.h"
 
 namespace paxosstore::sim {
 namespace {
 
+// The requests of node 1, which may take 5 s.
+struct PlayedRequests : PlayedCluster {
+  PlayedRequests()
+      : PlayedCluster({"all requests end"},
+                      [](WorldOptions& o) { o.shard.request_timeout = Seconds(2); }) {}
+  ServedCall Begin(Instant at, std::string object = {}) {
+    return PlayedCluster::Begin({std::move(object), {}, {}}, at);
+  }
+  void End(const ServedCall& call) { PlayedCluster::End(call, {}, time); }
+  void Send(const Message& message, Instant at) {
+    time = at;
+    (*this)[NodeId(1)].OnSend(NodeId(2), message);
+  }
+};
+
 class RequestsEndTest : public testing::Test {
  protected:
   static Instant At(int64_t seconds) { return Instant{} + Seconds(seconds); }
-  Judge judge_{[] { return Moment{}; }};
-  RequestsEnd requests_{&judge_, NodeId(1), Seconds(5)};
+  PlayedRequests requests_;
+  Judge& judge_ = requests_.judge();
 };
 
 TEST_F(RequestsEndTest, AcceptsAnAnswerInTime) {
-  const uint64_t first = requests_.Begin(At(0));
-  const uint64_t second = requests_.Begin(At(4));
-  requests_.Check(At(5));
+  const ServedCall first = requests_.Begin(At(0));
+  const ServedCall second = requests_.Begin(At(4));
+  requests_.Tick(At(5));
   requests_.End(first);
-  requests_.Check(At(9));
+  requests_.Tick(At(9));
   requests_.End(second);
-  requests_.Check(At(100));
+  requests_.Tick(At(100));
   EXPECT_FALSE(judge_.failed());
-  EXPECT_EQ(requests_.open(), 0u);
+}
+
+TEST_F(RequestsEndTest, CountsTheOpenRequestsOfTheCurrentProcess) {
+  PlayedReplica& replica = requests_[NodeId(1)];
+  replica.OnRequest({}, [](Result) {}, {})({});
+  replica.OnRequest({}, [](Result) {}, {});
+  EXPECT_EQ(replica.open_calls(), 1u);
+  replica.OnProcessEnd();
+  requests_.Tick(At(100));
+  EXPECT_FALSE(judge_.failed());
 }
 
 TEST_F(RequestsEndTest, RejectsARequestThatIsOverdue) {
   requests_.End(requests_.Begin(At(0)));
   requests_.Begin(At(1));
-  requests_.Check(At(7));
+  requests_.Tick(At(7));
   EXPECT_TRUE(judge_.failed());
 }
 
 TEST_F(RequestsEndTest, AllowsForTheTimeOfAPause) {
   requests_.Begin(At(0));
-  requests_.Paused(Seconds(10));
-  requests_.Check(At(14));
+  requests_.oracles().Notify<&Oracle::OnPauseEnd>(requests_[NodeId(1)], Seconds(10));
+  requests_.Tick(At(14));
   EXPECT_FALSE(judge_.failed());
-  requests_.Check(At(16));
+  requests_.Tick(At(16));
   EXPECT_TRUE(judge_.failed());
 }
 
@@ -52,17 +75,17 @@ TEST_F(RequestsEndTest, APieceOfAnAnswerGivesMoreTimeOnlyToForwardedRequests) {
   forward.request.object = "forwarded";
   fetch.fetch = {.answer = 1, .offset = 10};
   requests_.Begin(At(0), "forwarded");
-  requests_.OnSend(Message{forward}, At(0));
+  requests_.Send(Message{forward}, At(0));
   requests_.Begin(At(2), "local");
-  requests_.OnSend(Message{fetch}, At(4));
-  requests_.Check(At(7));
+  requests_.Send(Message{fetch}, At(4));
+  requests_.Tick(At(7));
   EXPECT_FALSE(judge_.failed());
-  requests_.Check(At(8));
+  requests_.Tick(At(8));
   EXPECT_TRUE(judge_.failed());
 }
 
 TEST_F(RequestsEndTest, RejectsASecondAnswer) {
-  const uint64_t ticket = requests_.Begin(At(0));
+  const ServedCall ticket = requests_.Begin(At(0));
   requests_.Begin(At(0));
   requests_.End(ticket);
   requests_.End(ticket);
@@ -85,18 +108,17 @@ class RequestStory {
 
   // Whether the oracle accepts it, looking every second.
   bool Accepted() const {
-    Judge judge([this] { return Moment{{}, answers_.size()}; });
-    RequestsEnd requests(&judge, NodeId(1), Seconds(5));
-    std::vector<uint64_t> tickets;
+    PlayedRequests requests;
+    std::vector<ServedCall> tickets;
     for (int64_t second = 0; second < 40; ++second) {
       const Instant now = Instant{} + Seconds(second);
       if (tickets.size() < kRequests) tickets.push_back(requests.Begin(now));
       for (const Answer& answer : answers_) {
         if (answer.at == second) requests.End(tickets[answer.request]);
       }
-      requests.Check(now);
+      requests.Tick(now);
     }
-    return !judge.failed();
+    return !requests.judge().failed();
   }
 
  private:
@@ -240,18 +262,18 @@ class ExactlyOnceTest : public testing::Test {
     window.RememberClient({ClientId(client), 1, EntryId(entry), ""}, 8);
     Value value;
     value.window = window.Encode();
-    oracle_.OnChosen(0, EntryId(entry), value);
+    cluster_[NodeId(1)].OnChosen("k", EntryId(entry), value);
   }
-  Judge judge_{[] { return Moment{}; }};
-  History history_{1};
-  ExactlyOnce oracle_{&judge_, &history_};
+  PlayedCluster cluster_{{"exactly once"}, [](WorldOptions& o) { o.objects = {"k"}; }};
+  Judge& judge_ = cluster_.judge();
+  History& history_ = cluster_.history();
 };
 
 TEST_F(ExactlyOnceTest, AcceptsOneEffectAndItsAnswer) {
   const History::Handle handle = Start(1);
   Choose(1, 1);
   history_.EndOk(handle, {model::Reply::Integer(1)}, EntryId(1), Instant{});
-  oracle_.CheckAll();
+  cluster_.oracles().OnEnd();
   EXPECT_FALSE(judge_.failed());
 }
 
@@ -266,7 +288,7 @@ TEST_F(ExactlyOnceTest, RejectsAnAnswerFromElsewhere) {
   const History::Handle handle = Start(1);
   Choose(2, 1);
   history_.EndOk(handle, {model::Reply::Integer(1)}, EntryId(1), Instant{});
-  oracle_.CheckAll();
+  cluster_.oracles().OnEnd();
   EXPECT_TRUE(judge_.failed());
 }
 
@@ -274,7 +296,7 @@ TEST_F(ExactlyOnceTest, RejectsAnEffectThatWasReportedAsNotDone) {
   const History::Handle handle = Start(1);
   Choose(1, 1);
   history_.EndNotDone(handle, Instant{});
-  oracle_.CheckAll();
+  cluster_.oracles().OnEnd();
   EXPECT_TRUE(judge_.failed());
 }
 

@@ -54,7 +54,7 @@ Story Story::Record(uint64_t seed, bool unanimous_writes) {
   ScriptedWorld world(seed, options);
   {
     ClientPool clients(&world, spec);
-    world.watch().set_tap([&story](const Report& report) { story.reports_.push_back(report); });
+    world.oracles().set_tap([&story](const Report& report) { story.reports_.push_back(report); });
     Live(world, clients);
     CHECK(!world.judge().failed());
     story.history_ = world.history();

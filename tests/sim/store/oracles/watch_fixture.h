@@ -8,7 +8,8 @@
 #include <memory>
 #include <string>
 
-#include "sim/store/oracles/watch.h"
+#include "sim/store/model/history/history.h"
+#include "sim/store/oracles/oracles.h"
 
 namespace paxosstore::sim {
 
@@ -19,8 +20,9 @@ class WatchTest : public testing::Test {
           return Moment{Instant{42}, 7};
         }),
         history_(1),
-        watch_(&judge_, &history_, 3) {
-    watch_.Intern("k");
+        oracles_(&judge_, &history_, 3) {
+    oracles_.Enable(Needs::kVotes);
+    oracles_.Intern("k");
   }
 
   static ValuePtr MakeValue(uint32_t proposer, uint64_t number, std::string payload = "v") {
@@ -37,7 +39,7 @@ class WatchTest : public testing::Test {
     record.object = "k";
     record.entry = EntryId(entry);
     record.promised = promised;
-    watch_.OnDurable(NodeId(node), record);
+    oracles_.OnDurable(NodeId(node), record);
   }
   void DurableAccept(uint32_t node, uint64_t entry, Ballot ballot, const ValuePtr& value,
                      bool previous_is_chosen = false) {
@@ -48,7 +50,7 @@ class WatchTest : public testing::Test {
     record.previous_is_chosen = previous_is_chosen;
     record.promised = record.accepted = ballot;
     record.value = value;
-    watch_.OnDurable(NodeId(node), record);
+    oracles_.OnDurable(NodeId(node), record);
   }
   void DurableChosen(uint32_t node, uint64_t entry, const ValuePtr& value) {
     EntryRecord record;
@@ -56,17 +58,17 @@ class WatchTest : public testing::Test {
     record.object = "k";
     record.entry = EntryId(entry);
     record.value = value;
-    watch_.OnDurable(NodeId(node), record);
+    oracles_.OnDurable(NodeId(node), record);
   }
   void State(uint32_t node, uint64_t entry, Ballot promised, Ballot accepted = {},
              ValuePtr value = nullptr) {
-    watch_.OnState(NodeId(node), "k", EntryId(entry), {promised, accepted, std::move(value)});
+    oracles_.OnState(NodeId(node), "k", EntryId(entry), {promised, accepted, std::move(value)});
   }
   void Chosen(uint32_t node, uint64_t entry, const ValuePtr& value) {
-    watch_.OnChosen(NodeId(node), "k", EntryId(entry), *value);
+    oracles_.OnChosen(NodeId(node), "k", EntryId(entry), *value);
   }
   void Send(uint32_t from, uint32_t to, const PaxosMessage& message) {
-    watch_.OnSend(NodeId(from), NodeId(to), Message(message));
+    oracles_.OnSend(NodeId(from), NodeId(to), Message(message));
   }
   static PaxosMessage StateMessage(uint64_t entry, SentState state, SentState view = {}) {
     PaxosMessage message;
@@ -81,7 +83,7 @@ class WatchTest : public testing::Test {
     state.chosen = EntryId(chosen);
     state.chosen_value = std::move(value);
     state.pending = std::move(pending);
-    watch_.OnRecovered(NodeId(node), watch_.ledger().Of("k"), state);
+    oracles_.OnRecovered(NodeId(node), oracles_.ledger().Of("k"), state);
   }
   // Entry 1: value `a_` chosen by nodes 1 and 2 at 1.1.
   void ChooseFirst() {
@@ -102,7 +104,7 @@ class WatchTest : public testing::Test {
   const ValuePtr b_ = MakeValue(2, 1, "b");
   Judge judge_;
   History history_;
-  Watch watch_;
+  Oracles oracles_;
 };
 
 }  // namespace paxosstore::sim

@@ -91,7 +91,7 @@ TEST_P(LyingLedgers, AreFoundAtTheNextSync) {
   clients.Begin();
   world.RunFor(Milliseconds(100));
   ASSERT_FALSE(world.judge().failed()) << world.judge().failure()->what;
-  GetParam().tell(world, world.watch().ledger().Of(options.objects[0]));
+  GetParam().tell(world, world.oracles().ledger().Of(options.objects[0]));
   world.RunFor(Milliseconds(100));
   ASSERT_TRUE(world.judge().failed());
   EXPECT_EQ(world.judge().failure()->oracle, kPowerCutName);
@@ -136,7 +136,7 @@ const Lie kLies[] = {
     {"NobodyHadItInMind",
      [](World& world, ObjectTrack&) {
        static StateBook empty;
-       world.watch().set_state_book(&empty);
+       world.oracles().set_state_book(&empty);
      },
      "never was in that state"},
     {"NobodyWroteTheObject",

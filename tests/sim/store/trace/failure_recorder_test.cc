@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "sim/store/oracles/exactly_once.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "tests/sim/store/trace/recorded_world.h"
@@ -139,7 +138,7 @@ TEST_F(Failures, ExactlyOnceNamesItsOperationAndNoSingleEntry) {
   Scenario scenario = Crashes();
   scenario.workload.loss = {1, 10};
   scenario.faults["crashes"].every = Milliseconds(300);
-  const Trace trace = Find(BugNamed("kRequestIdsForgottenAtRestart"), ExactlyOnce::kName, scenario);
+  const Trace trace = Find(BugNamed("kRequestIdsForgottenAtRestart"), "exactly once", scenario);
   const TracedFailure& failure = *trace.failure;
   const auto guilty = Guilty(trace);
   ASSERT_EQ(guilty.size(), 1u);
@@ -217,7 +216,7 @@ TEST(FailureWords, OnlyWhatWasToldInThatEventIsToBlame) {
   world.StartAll();
   recorder.Hear(AnswerReport{n2, "k", EntryId(4)});
   world.RunFor(Milliseconds(5));
-  world.judge().Fail(ExactlyOnce::kName, "what was told long ago");
+  world.judge().Fail("exactly once", "what was told long ago");
   recorder.Finish();
   EXPECT_EQ(trace.failure->told, "");
   EXPECT_EQ(trace.failure->node, NodeId());
@@ -231,7 +230,7 @@ TEST(FailureWords, WhatIsToldAfterTheFailureIsNotToBlame) {
   Trace trace;
   StoreRecorder recorder(&world, &trace);
   recorder.Hear(AnswerReport{n2, "k", EntryId(4)});
-  world.judge().Fail(ExactlyOnce::kName, "a sentence");
+  world.judge().Fail("exactly once", "a sentence");
   recorder.Hear(AnswerReport{n3, "k", EntryId(5)});
   recorder.Finish();
   EXPECT_EQ(trace.failure->node, n2);

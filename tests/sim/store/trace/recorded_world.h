@@ -25,10 +25,10 @@ class RecordedWorld : public ScriptedWorld {
  public:
   explicit RecordedWorld(uint64_t seed = 1)
       : ScriptedWorld(seed, Options()), recorder_(this, &trace_) {
-    watch().set_tap([this](const Report& report) { recorder_.Hear(report); });
+    oracles().set_tap([this](const Report& report) { recorder_.Hear(report); });
   }
   ~RecordedWorld() {
-    watch().set_tap(nullptr);
+    oracles().set_tap(nullptr);
     EXPECT_FALSE(judge().failed()) << judge().failure()->what;
   }
 

@@ -109,7 +109,7 @@ TEST_P(Recording, EachChosenEntryOfTheLedgerIsThereOnce) {
   using Entry = std::tuple<std::string, EntryId, std::string, std::string>;
   std::set<Entry> wanted;
   const Trace trace = Record(GetParam(), [&wanted](World& world) {
-                        for (const ObjectTrack& object : world.watch().ledger().objects()) {
+                        for (const ObjectTrack& object : world.oracles().ledger().objects()) {
                           for (size_t i = 0; i < object.entries.size(); ++i) {
                             const EntryTrack& entry = object.entries[i];
                             if (!entry.chosen) continue;

@@ -295,7 +295,7 @@ std::string ALargeValueIsSentOnce(uint64_t seed) {
   Cluster cluster(3, seed);
   EXPECT_EQ(cluster.Ask(n1, "SET k v"), "OK");
   int copies = 0;
-  cluster.watch().set_tap([&copies](const Report& report) {
+  cluster.oracles().set_tap([&copies](const Report& report) {
     const auto* send = std::get_if<SendReport>(&report);
     if (send == nullptr || send->from != n1) return;
     const auto* message = std::get_if<PaxosMessage>(&send->message.body);
@@ -405,7 +405,7 @@ std::string WhatWasPromisedIsPromisedAgain(uint64_t seed) {
   EXPECT_EQ(cluster.Ask(n2, "SET k v"), "OK");
   cluster.RunFor(Milliseconds(300));
   std::map<NodeId, Ballot> promised;
-  cluster.watch().set_tap([&promised](const Report& report) {
+  cluster.oracles().set_tap([&promised](const Report& report) {
     const auto* durable = std::get_if<DurableReport>(&report);
     if (durable == nullptr || durable->record.kind != EntryRecord::Kind::kPromise) return;
     promised[durable->node] = std::max(promised[durable->node], durable->record.promised);

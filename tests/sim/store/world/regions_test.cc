@@ -1,6 +1,7 @@
 // Two regions, each the home of half of the slots.
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
+#include "tests/sim/store/oracles/played_cluster.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {
@@ -17,7 +18,7 @@ class TwoRegions : public Cluster {
     moved_at = now();
     RunFor(Milliseconds(100));
     EXPECT_EQ(operator_.FindUnfinished(), std::nullopt);
-    watch().set_tap([this](const Report& report) {
+    oracles().set_tap([this](const Report& report) {
       const auto* sent = std::get_if<SendReport>(&report);
       if (sent != nullptr && InDifferentRegions(options(), sent->from, sent->to) &&
           !std::holds_alternative<MembersNotice>(sent->message.body))
@@ -117,29 +118,34 @@ TEST(Regions, SlotsMoveToAnotherContinentWithoutLongDuels) {
   }
 }
 
+void StartInOneOfTwoRegions(WorldOptions& options) {
+  options.nodes = 6;
+  options.initial_members = 3;
+  options.between_regions = Milliseconds(30);
+}
+
 TEST(Regions, TheOracleNoticesAQuestionToTheOtherOne) {
-  Judge judge([] { return Moment(); });
-  Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
-  regions.OnMembers(n1, ShardId(), Configuration::OfFounders({n1, n2, n3}));
-  regions.OnSend(n1, n2, ShardId(), ConfigurationId(), Message(ReadQuery{}));
-  regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ForwardReply{}));
-  regions.OnSend(n4, n1, ShardId(), ConfigurationId(), Message(ForwardQuery{}));
+  PlayedCluster cluster({"requests stay in their region"}, StartInOneOfTwoRegions);
+  const Judge& judge = cluster.judge();
+  cluster[n1].OnSend(n2, Message(ReadQuery{}));
+  cluster[n1].OnSend(n4, Message(ForwardReply{}));
+  cluster[n4].OnSend(n1, Message(ForwardQuery{}));
   EXPECT_FALSE(judge.failed());
-  regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(ReadQuery{}));
+  cluster[n1].OnSend(n4, Message(ReadQuery{}));
   EXPECT_TRUE(judge.failed());
 }
 
 TEST(Regions, TheOracleNoticesThatALocalRequestIsPassedOnToTheOtherOne) {
-  Judge judge([] { return Moment(); });
-  Regions regions(&judge, [](NodeId one, NodeId other) { return (one <= n3) != (other <= n3); });
+  PlayedCluster cluster({"requests stay in their region"}, StartInOneOfTwoRegions);
+  const Judge& judge = cluster.judge();
   Configuration members = Configuration::OfFounders({n1, n2, n3, n4, n5, n6});
   members.groups = {{{0, 8191}, {n1, n2, n3}}, {{8192, kSlots - 1}, {n4, n5, n6}}};
-  regions.OnMembers(n1, ShardId(), members);
+  cluster.oracles().Notify<&Oracle::OnMembers>(n1, ShardId(), members);
   ForwardQuery passed;
   for (const char* object : {"a", "b"}) {
     EXPECT_FALSE(judge.failed());
     passed.request.object = object;
-    regions.OnSend(n1, n4, ShardId(), ConfigurationId(), Message(passed));
+    cluster[n1].OnSend(n4, Message(passed));
   }
   EXPECT_TRUE(judge.failed());
 }

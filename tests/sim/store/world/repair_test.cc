@@ -99,7 +99,7 @@ TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
     cluster.SetDisk(n2, slow);
     // The first question about the key is lost.
     bool has_asked = false;
-    cluster.watch().set_tap([&](const Report& report) {
+    cluster.oracles().set_tap([&](const Report& report) {
       const auto* sent = std::get_if<SendReport>(&report);
       if (sent != nullptr && sent->from == n3 && sent->to == n2 &&
           std::holds_alternative<ReadQuery>(sent->message.body) && !std::exchange(has_asked, true))

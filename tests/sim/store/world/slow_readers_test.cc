@@ -22,7 +22,7 @@ class SlowReaders : public Cluster {
     RunFor(Seconds(1));
     for (const NodeId node : nodes())
       network().SetReadRate(node, kValueBytes * 1'000'000'000 / static_cast<uint64_t>(reading.ns));
-    watch().set_tap([this](const Report& report) {
+    oracles().set_tap([this](const Report& report) {
       const auto* sent = std::get_if<SendReport>(&report);
       if (sent != nullptr) bytes_ += WireSize(sent->message);
     });

@@ -1,6 +1,9 @@
+// Each oracle has one promise, and the documents list them all.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <regex>
@@ -27,23 +30,19 @@ void AddMatches(const std::string& text, const char* pattern, std::set<std::stri
 }
 
 // Names by which the simulator's sources report failures: as constants, and said at the place.
-struct Oracles {
+struct NamesInSources {
   std::set<std::string> names;
   std::set<std::string> others;  // first arguments of Judge::Fail that are no literal
 };
 
-Oracles InTheSources() {
-  Oracles oracles;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator("sim")) {
+NamesInSources InTheSources() {
+  NamesInSources oracles;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator("sim/store")) {
     if (entry.path().extension() != ".h" && entry.path().extension() != ".cc") continue;
-    // These folders drive runs from outside or run other programs, and name no oracles of the
-    // store.
-    const std::string path = entry.path().string();
-    if (path.starts_with("sim/lib/campaign/") || path.starts_with("sim/store/real/") ||
-        path.starts_with("sim/lib/test/") || path.starts_with("sim/examples/") ||
-        path.starts_with("sim/lib/properties/"))
-      continue;
+    // Runs with real nodes have verdicts of their own.
+    if (entry.path().string().starts_with("sim/store/real/")) continue;
     const std::string text = ReadSource(entry.path());
+    AddMatches(text, R"re(ORACLE(?:_PROMISE|_PART)?\(\s*\w+,\s*"([^"]+)")re", &oracles.names);
     AddMatches(text, R"re(constexpr char k\w*Name\[\] = "([^"]+)")re", &oracles.names);
     AddMatches(text, R"re(constexpr char kSomethingAcknowledged\[\] = "([^"]+)")re",
                &oracles.names);
@@ -55,10 +54,10 @@ Oracles InTheSources() {
 }
 
 TEST(OraclePromises, NoOracleOfTheSimulatorIsMissing) {
-  const Oracles oracles = InTheSources();
-  EXPECT_GE(oracles.names.size(), 14);
+  const NamesInSources oracles = InTheSources();
+  EXPECT_GE(oracles.names.size(), OraclePromises().size());
   for (const std::string& oracle : oracles.names) {
-    EXPECT_NE(PromiseOf(oracle), "") << oracle << ": add a row to sim/store/oracles/names.cc";
+    EXPECT_NE(PromiseOf(oracle), "") << oracle << ": declare it with ORACLE_PROMISE";
   }
 }
 
@@ -67,8 +66,28 @@ TEST(OraclePromises, AllNamesAreLiteralsOrConstantsOfThatForm) {
   const std::string constant = "([A-Za-z]+::)?k[A-Za-z]*Name";
   const std::string choice = ".* \\? " + constant + " : " + constant;
   EXPECT_THAT(InTheSources().others,
-              testing::Each(testing::MatchesRegex("oracle|kSomethingAcknowledged|" + constant +
-                                                  "|" + choice)));
+              testing::Each(testing::MatchesRegex("oracle|context_.name|kSomethingAcknowledged|" +
+                                                  constant + "|" + choice)));
+}
+
+TEST(OraclePromises, NoNameIsDeclaredTwice) {
+  const std::vector<std::string> names = OracleNames();
+  const auto twice = std::ranges::adjacent_find(names);
+  EXPECT_TRUE(twice == names.end()) << *twice;
+}
+
+TEST(OraclePromises, TheReadmeListsThemAll) {
+  const std::string path = "sim/store/oracles/README.md", folder = "sim/store/";
+  const std::string head = "| oracle | promise |\n|---|---|\n";
+  const std::string old_text = ReadSource(path);
+  std::ostringstream text;
+  text << old_text.substr(0, old_text.find(head)) << head;
+  for (const auto& [name, promise, file] : OraclePromises()) {
+    text << "| [" << name << "](../" << file.substr(file.rfind(folder) + folder.size()) << ") | "
+         << promise << " |\n";
+  }
+  if (std::getenv("REWRITE_GOLDEN") != nullptr) std::ofstream(path) << text.str();
+  EXPECT_EQ(ReadSource(path), text.str()) << "run this test with REWRITE_GOLDEN=1";
 }
 
 TEST(OraclePromises, NobodyPromisesUnderAnUnknownName) { EXPECT_EQ(PromiseOf("no such"), ""); }

@@ -1,41 +1,53 @@
-// The interface to all oracles that watch every event of a run. The world reports events here, and
-// Watch passes them to the right oracles.
+// The oracles of one run, and their ledger. The methods record what has happened to votes, and
+// notify the oracles. They judge nothing themselves, and know no single oracle.
 //
-// Watching changes nothing and draws no random numbers: a run with oracles has the same trace as
-// one without. On the hot path each hook looks up the name of the object once and builds no text.
-#ifndef PAXOSSTORE_SIM_STORE_ORACLES_WATCH_H_
-#define PAXOSSTORE_SIM_STORE_ORACLES_WATCH_H_
+// A run with oracles has the same trace as one without. On the hot path, each report looks up the
+// name of its object once and builds no text.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_ORACLES_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_ORACLES_H_
 
-#include <paxsim/judge.h>
-
+#include <memory>
 #include <string_view>
-#include <utility>
+#include <vector>
 
 #include "absl/functional/any_invocable.h"
-#include "core/base/ids.h"
-#include "core/messages/message.h"
-#include "core/paxoslog/entry_store.h"
-#include "sim/store/library.h"
-#include "sim/store/oracles/chosen_agreement.h"
-#include "sim/store/oracles/chosen_kept.h"
-#include "sim/store/oracles/durable_before_visible.h"
-#include "sim/store/oracles/exactly_once.h"
-#include "sim/store/oracles/ledger.h"
-#include "sim/store/oracles/one_value_per_ballot.h"
-#include "sim/store/oracles/promises_monotone.h"
+#include "sim/store/oracles/oracle.h"
 #include "sim/store/oracles/report.h"
-#include "sim/store/oracles/skips.h"
-#include "sim/store/oracles/state_book.h"
-#include "sim/store/oracles/views_within_actual.h"
 
 namespace paxosstore::sim {
 
-class Watch {
+class StateBook;
+
+class Oracles {
  public:
-  // Creates the oracles for a cluster of `nodes` nodes. If `replicas_of` is null, every node holds
+  // Creates an empty set for a cluster of `nodes` nodes. If `replicas_of` is null, every node holds
   // every object. Before any report, call Intern for the history's objects in the order of their
   // numbers. All pointers must outlive this object.
-  Watch(Judge* judge, History* history, size_t nodes, Ledger::ReplicasOf replicas_of = nullptr);
+  Oracles(Judge* judge, History* history, size_t nodes, Ledger::ReplicasOf replicas_of = nullptr,
+          ObservedCluster* cluster = nullptr);
+
+  // Creates the oracles that need at most `offered`, unless they exist. A test may restrict that to
+  // the names in `only`.
+  void Enable(Needs offered, const std::vector<std::string_view>& only = {});
+  // Notifies no oracle for the rest of the run.
+  void Disable();
+
+  // Calls the method `kEvent` of each oracle that overrides it.
+  template <auto kEvent, typename... Arguments>
+  void Notify(Arguments&&... arguments) {
+    std::vector<Oracle*>& listeners = listeners_[kNumberOf<kEvent>];
+    for (size_t i = 0; i < listeners.size();) {
+      Oracle* const oracle = listeners[i];
+      (oracle->*kEvent)(arguments...);
+      if (oracle->has_ignored_) {
+        Unsubscribe(&listeners, oracle);
+      } else {
+        ++i;
+      }
+    }
+  }
+
+  Judge& judge() { return *context_.judge; }
 
   // Adds `object` to the ledger, which numbers the objects in the order in which they are added.
   void Intern(std::string_view object) { ledger_.Of(object); }
@@ -50,9 +62,8 @@ class Watch {
   void set_tap(Tap tap) { tap_ = std::move(tap); }
 
   // Sets a callback that runs when a quorum first holds a value for an entry durably.
-  void set_on_chosen(ChosenAgreement::ChosenHook hook) {
-    agreement_.set_on_chosen(std::move(hook));
-  }
+  using ChosenHook = absl::AnyInvocable<void(const ObjectTrack&, EntryId, const EntryTrack&)>;
+  void set_on_chosen(ChosenHook hook) { on_chosen_ = std::move(hook); }
 
   // --- From the replicas (ShardObserver) ---
   void OnState(NodeId node, std::string_view object, EntryId entry, const AcceptorState& state);
@@ -87,32 +98,36 @@ class Watch {
   void OnSend(NodeId from, NodeId to, const Message& message);
   // Reports that `node` has answered a client as of entry `version`, which must be chosen.
   void OnAnswer(NodeId node, std::string_view object, EntryId version);
-  ExactlyOnce& exactly_once() { return exactly_once_; }
+  void OnEnd() { Notify<&Oracle::OnEnd>(); }
 
  private:
+  // Each event gets an index into `listeners_` before main begins. The indexes affect no order.
+  static inline size_t events_ = 0;
+  template <auto kEvent>
+  static inline const size_t kNumberOf = events_++;
+
+  static void Unsubscribe(std::vector<Oracle*>* listeners, Oracle* oracle);
   void OnDurableRecord(NodeId node, ObjectTrack& object, const EntryRecord& record);
   void OnDurableState(NodeId node, ObjectTrack& object, EntryId entry, Ballot promised,
                       Ballot accepted, const ValuePtr& value);
   void OnPaxosMessage(NodeId from, NodeId to, const PaxosMessage& message);
   void OnReadReply(NodeId from, const ReadReply& reply);
-  void OnSentChosen(NodeId from, ObjectTrack& object, const SentChosen& chosen);
-  void ClaimHighestAccept(NodeId node, ObjectTrack& object, EntryId entry);
+  void TakeAsChosen(NodeId node, ObjectTrack& object, EntryId entry, const Value& value,
+                    std::string_view how);
+  AcceptTrack& SeeValue(ObjectTrack& object, EntryId entry, Ballot ballot, ProposalId id);
+  void CountVotes(ObjectTrack& object, EntryId entry, const AcceptTrack& accept);
+  void UpdateHeld(NodeId node, ObjectTrack& object, const EntryRecord& record);
 
-  Judge* const judge_;
-  History* const history_;
+  const Oracle::Context context_;
+  ChosenHook on_chosen_;
   Tap tap_;
   StateBook* book_ = nullptr;
   Ledger ledger_;
-  OneValuePerBallot one_value_;
-  ChosenAgreement agreement_;
-  ChosenKept kept_;
-  Skips skips_;
-  PromisesMonotone promises_;
-  DurableBeforeVisible visible_;
-  ViewsWithinActual views_;
-  ExactlyOnce exactly_once_;
+  size_t next_class_ = 0;  // the first class that Enable has not considered
+  std::vector<std::unique_ptr<Oracle>> all_;
+  std::vector<std::vector<Oracle*>> listeners_{events_};
 };
 
 }  // namespace paxosstore::sim
 
-#endif  // PAXOSSTORE_SIM_STORE_ORACLES_WATCH_H_
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_ORACLES_H_

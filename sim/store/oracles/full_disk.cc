@@ -1,0 +1,20 @@
+// Oracle "a full disk ends nobody": a store with a full disk waits for space, also at its start.
+#include "sim/store/oracles/observed_cluster.h"
+
+namespace paxosstore::sim {
+namespace {
+
+class SurvivesFullDisk final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kReplicas;
+  using Oracle::Oracle;
+
+  void OnStopped(ObservedReplica& self, const absl::Status& status, bool) override {
+    if (absl::IsResourceExhausted(status)) Fail(self.name() + ": " + std::string(status.message()));
+  }
+};
+STORE_ORACLE(SurvivesFullDisk, "a full disk ends nobody",
+             "A store that cannot write because its disk is full waits until there is free space.");
+
+}  // namespace
+}  // namespace paxosstore::sim

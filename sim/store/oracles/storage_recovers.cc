@@ -1,0 +1,65 @@
+// Oracle "storage recovers": a disk that only crashed, stalled or failed a sync can be opened, and
+// its replica does not take itself for one that has lost its votes.
+#include <algorithm>
+
+#include "sim/store/oracles/observed_cluster.h"
+
+namespace paxosstore::sim {
+namespace {
+
+class StorageRecovers final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kReplicas;
+  using Oracle::Oracle;
+
+  // DataLoss is allowed only after an injected disk fault.
+  void OnStopped(ObservedReplica& self, const absl::Status& status, bool refused) override {
+    if (!absl::IsDataLoss(status) || self.HasLostData() || self.HasSeenDiskError()) return;
+    Fail(self, (refused ? "cannot start: " : "stops: ") + std::string(status.message()));
+  }
+
+  // Repair would hide this failure, because the other replicas restore everything. An initial
+  // member that has not voted yet may restart as one that has lost its votes. A guest does not
+  // report whether its store is new.
+  void OnOpened(ObservedReplica& self) override {
+    const Generations& stored = self.claims().generations;
+    if (!self.is_guest() && self.IsUnharmed() && !stored.announced && stored.blank == 0 &&
+        HasStoredVote(self))
+      Fail(self, "has lost votes, although its disk lost nothing");
+  }
+
+  // An initial member may have to rejoin if disks are lost in the bootstrap. A node that was added
+  // is recognised by the number of its disk, unless it has used that disk for an earlier membership
+  // and deleted it since (see WasAddedTwiceWithOneDisk).
+  void OnAnnounced(ObservedReplica& self) override {
+    const Generations now = self.generations();
+    const Member* const own = now.configuration.Find(self.node());
+    if (self.IsUnharmed() && own != nullptr && own->blank != 0 && own->blank != self.left_with())
+      Fail(self, "has rejoined, although its disk lost nothing");
+  }
+
+  // The oracle "promises monotone" reports a replica that considers itself new although it has
+  // voted.
+  void OnNewReplica(ObservedReplica& self) override {
+    if (!self.claims().has_learnt_while_empty) return;
+    FailClaim(self,
+              "begins as a new replica, although it has stored objects as having lost their votes");
+  }
+
+ private:
+  static bool HasStoredVote(const ObservedReplica& self) {
+    const auto has_vote = [&](const EntryTrack& entry) {
+      return !entry.durable_promise[IndexOf(self.node())].IsNone();
+    };
+    return std::ranges::any_of(self.book().ledger().objects(), [&](const ObjectTrack& object) {
+      return object.members.shard == self.shard_id() &&
+             std::ranges::any_of(object.entries, has_vote);
+    });
+  }
+};
+STORE_ORACLE(StorageRecovers, "storage recovers",
+             "After a power cut, a slow disk or a failed sync, the store can be opened again, and "
+             "every object in it can be read.");
+
+}  // namespace
+}  // namespace paxosstore::sim
