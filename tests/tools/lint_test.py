@@ -49,6 +49,7 @@ BAD = {
         ("core/replica/a.cc", "bool b = object->engine.has_data;\n", 1),
     ],
     "seam-float": [("core/a.cc", "int a;\ndouble rate;\n", 2), ("storage/a.cc", "float f;\n", 1)],
+    "test-switch": [("net/a.cc", "\nvoid f() { internal_planted_bug::active = bug; }\n", 2)],
     "hashed-iteration": [
         ("core/a.cc", "absl::flat_hash_map<int, V<int>> m;\nvoid f() {\n  for (auto& [k, v] : m) g(k);\n}\n", 3),
         ("core/a.cc", "absl::flat_hash_set<int> s;\nauto i = s.begin();\n", 2),

@@ -104,4 +104,16 @@ class FloatingPoint:
                                   "use integers, a probability as a ratio of two")
 
 
-RULES = [ForbiddenInclude(), ForbiddenCall(), FloatingPoint()]
+class TestSwitch:
+    name = "test-switch"
+    about = "the node and paxosctl cannot switch on a planted bug or a buggify point"
+    _macros = ("core/base/planted_bug.h", "core/base/planted_bug.cc", "core/base/buggify.h", "core/base/sometimes.h")
+
+    def check(self, tree):
+        for path in tree.cpp(*SEAM, "net", "tools/paxosctl", "tools/paxosstored"):
+            for number, line in tree.lines(path) if path not in self._macros else ():
+                if use := re.search(r"internal_(planted_bug|buggify|sometimes)", line):
+                    yield Finding(path, number, self.name, f"uses {use[0]}", "use only PLANTED_BUG, BUGGIFY and SOMETIMES")
+
+
+RULES = [ForbiddenInclude(), ForbiddenCall(), FloatingPoint(), TestSwitch()]
