@@ -5,7 +5,7 @@ if(PAXOSSTORE_BACKTRACE)
 endif()
 paxosstore_library(paxsim_base
   SOURCES disk/sim_disk.cc
-    disk/sim_disk_file.cc disk/sim_disk_remains.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
+    disk/sim_disk_file.cc disk/sim_disk_syncs.cc disk/sim_disk_writeback.cc
     kernel/judge.cc kernel/buggify.cc kernel/decisions.cc kernel/determinism_hash.cc kernel/event_queue.cc kernel/sim_executor.cc kernel/sim_random.cc
     network/sim_network.cc run/performance.cc
   LINK paxsim_runtime absl::btree absl::flat_hash_map absl::function_ref absl::inlined_vector absl::status absl::statusor

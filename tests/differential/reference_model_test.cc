@@ -1,7 +1,5 @@
 // Debian's redis-server checks the simulator's reference model. Both get the commands of simulated
 // clients, and the model must accept each reply of Redis and reject a changed one.
-#include "sim/store/model/reference/reference.h"
-
 #include <gtest/gtest.h>
 #include <paxsim/sim_executor.h>
 
@@ -14,6 +12,7 @@
 #include "core/model/command_table.h"
 #include "net/resp/reply_parser.h"
 #include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/model/reference/reference.h"
 #include "tests/differential/redis_process.h"
 
 namespace paxosstore::sim {

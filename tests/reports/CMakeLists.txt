@@ -1,6 +1,6 @@
 paxosstore_test(reports_test
   SOURCES check_page_test.cc check_text_test.cc html_test.cc render_test.cc time_line_svg_test.cc units_test.cc
-  LIBRARIES reports LABELS unit)
+  LIBRARIES paxsim_reports LABELS unit)
 
 # Whole pages, as strict XML, from the program itself.
 add_test(NAME check_page_xml_test

@@ -94,7 +94,7 @@ class SymbolsTest(unittest.TestCase):
             self.skipTest("no node given")
         names = symbols.defined(ARGS.node)
         self.assertTrue(any("paxosstore::" in n for n in names), "the node's symbols cannot be read")
-        strangers = [n for n in names if re.search(r"\bpaxosstore::sim::", n)]
+        strangers = [n for n in names if re.search(r"\b(paxosstore::sim::|paxsim::(Sim|EventQueue|Decisions|Judge|\w+Model))", n)]
         self.assertEqual(strangers, [])
 
 

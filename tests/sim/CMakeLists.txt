@@ -2,7 +2,7 @@ paxosstore_test(sim_base_test
   SOURCES kernel/buggify_test.cc kernel/judge_test.cc
     kernel/decisions_test.cc kernel/determinism_hash_test.cc kernel/event_queue_test.cc disk/ext4_test.cc disk/sim_disk_crash_test.cc disk/sim_disk_damage_test.cc
     disk/sim_disk_remains_test.cc disk/sim_disk_test.cc
-  LIBRARIES paxsim_base rapidcheck LABELS unit)
+  LIBRARIES paxsim_machines rapidcheck LABELS unit)
 add_subdirectory(machines)
 add_subdirectory(faults)
 add_subdirectory(streams)

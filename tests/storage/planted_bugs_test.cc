@@ -1,12 +1,11 @@
 // The model run is only worth what it finds: each planted bug of the storage layer must fail one of
 // the first few hundred seeds.
-#include "core/base/planted_bug.h"
-
 #include <gtest/gtest.h>
 #include <paxsim/sim_random.h>
 
 #include <string>
 
+#include "core/base/planted_bug.h"
 #include "tests/storage/model_run.h"
 #include "tests/storage/planted_bug_harness.h"
 #include "tests/storage/random_commands.h"

@@ -28,7 +28,7 @@ def headers_alone(tree, preset):
 
     def compile_one(path):
         command = ["g++", "-std=c++20", "-fsyntax-only", "-x", "c++", "-Wall", "-Wextra", "-Wno-pragma-once-outside-header",
-                   f"-I{tree.root}", "-isystem", generated, path]
+                   f"-I{tree.root}", f"-I{tree.root}/sim/include", "-isystem", generated, path]
         said = subprocess.run(command, cwd=tree.root, capture_output=True, text=True, check=False)
         first = _ERROR.search(said.stderr)
         if said.returncode:

@@ -10,12 +10,13 @@ _TEXT = (".h", ".cc", ".py", ".sh", ".cmake", ".proto", ".def")
 
 
 def guard_of(path):
-    return "PAXOSSTORE_" + re.sub(r"[^A-Za-z0-9]", "_", path).upper() + "_"
+    name = ("paxosstore/" + path).removeprefix("paxosstore/sim/include/")
+    return re.sub(r"[^A-Za-z0-9]", "_", name).upper() + "_"
 
 
 class HeaderGuard:
     name = "header-guard"
-    about = "a header is guarded by PAXOSSTORE_PATH_FILE_H_"
+    about = "a header is guarded by PAXOSSTORE_PATH_FILE_H_, an installed one by PAXSIM_PATH_FILE_H_"
 
     def check(self, tree):
         for path in tree.cpp(suffixes=(".h",)):

@@ -11,18 +11,39 @@ _DATA = (*_CORE, "core/elements", "core/model")
 _PEERS = (*_DATA, "core/messages", "core/cluster", "core/peers")
 _CONTEXT = (*_PEERS, "core/replica/protocol", "core/replica/context")
 _ELEMENTS = (*_CONTEXT, "core/replica/objects", "core/replica/elements")
-_KERNEL = ("core/base", "core/runtime", "sim/lib/kernel")
+# Of the store, the sources of the simulator library use only these macros.
+_RUNTIME = ("core/base/check.h", "core/base/planted_bug.h", "core/base/status_macros.h", "sim/lib/runtime")
+_KERNEL = (*_RUNTIME, "sim/lib/kernel")
 _MACHINES = (*_KERNEL, "sim/lib/network", "sim/lib/disk", "sim/lib/machines")
 _RUN = (*_MACHINES, "sim/lib/faults", "sim/lib/trace", "sim/lib/run")
-_LIBRARY = (*_RUN, "sim/lib/streams", "sim/lib/shrink", "sim/lib/check", "sim/lib/process", "sim/lib/test")
+_LIBRARY = (*_RUN, "sim/lib/streams", "sim/lib/shrink", "sim/lib/check", "sim/lib/process", "sim/lib/system", "sim/lib/test")
 _SIM = ("core", "storage", "sim")
 # These folders use processes, sockets or real time. Within sim/, only a layer that names one of them may include it.
-_OUTSIDE_RUNS = ("sim/lib/os", "sim/lib/campaign", "sim/store/run/subject", "sim/store/run/bugs", "sim/store/real", "sim/store/real/calibrate")
+_OUTSIDE_RUNS = ("sim/lib/os", "sim/lib/campaign", "sim/lib/commands",
+                 "sim/store/run/subject", "sim/store/run/bugs", "sim/store/real", "sim/store/real/calibrate")
 _CAMPAIGN = (*_RUN, "sim/lib/check", "sim/lib/os", "sim/lib/shrink", "sim/lib/campaign")
-_REPORTS = tuple(f"reports/{name}.h" for name in ("embedded_text", "html", "render", "text_summary", "units"))
+# An installed header counts as part of the folder of sim/lib that implements it. All others count as part of sim/lib/test.
+_INSTALLED = {
+    "kernel": "buggify check_guard counts decisions determinism_hash event_queue judge observers sim_executor sim_random",
+    "network": "sim_network",
+    "disk": "sim_disk sim_disk_file sim_disk_writeback detail/sim_disk_syncs",
+    "machines": "disk_faults host milestone simulation",
+    "streams": "stream_options",
+    "faults": "families fault injector planner",
+    "check": "evidence register_history search steps detail/frontier",
+    "trace": "recorder story_text trace",
+    "run": "case performance run_result",
+    "shrink": "minimise",
+    "os": "os",
+    "campaign": "campaign catalogue run_record statistics",
+    "commands": "commands",
+    "process": "node process show detail/guard",
+    "system": "computer",
+    "properties": "generators properties rapidcheck",
+}
 MAY_INCLUDE = {
-    "core/base": (),
-    "core/runtime": ("core/base",),
+    "core/base": ("sim/lib/runtime",),
+    "core/runtime": ("core/base", "sim/lib/runtime"),
     "core/paxos": ("core/base",),
     "core/paxoslog": _CORE,
     "core/elements": ("core/base", "core/runtime"),
@@ -43,11 +64,11 @@ MAY_INCLUDE = {
     "core/forward": (*_PEERS, "core/replica"),
     "storage": ("core",),
     "net": ("core", "storage"),
-    "net/console": ("core/base", "core/runtime"),
     # The shard host and the settings use no sockets, so the simulator can use them too.
     "net/node/host": ("core", "storage"),
     "net/node/settings": ("core", "storage"),
     # These parts of the simulator know nothing of PaxosStore.
+    "sim/lib/runtime": _RUNTIME,
     "sim/lib/kernel": _KERNEL,
     "sim/lib/network": _KERNEL,
     "sim/lib/disk": _KERNEL,
@@ -59,13 +80,15 @@ MAY_INCLUDE = {
     "sim/lib/shrink": _RUN,
     "sim/lib/process": (*_RUN, "sim/lib/streams"),
     "sim/lib/system": (*_RUN, "sim/lib/streams", "sim/lib/process"),
-    "sim/lib/test": _LIBRARY,
+    "sim/lib/test": (*_LIBRARY, "sim/lib/os"),
     "sim/lib/posix": _LIBRARY,
     "sim/lib/properties": _LIBRARY,
-    "sim/include": (*_LIBRARY, "sim/lib/properties"),
-    "sim/lib/check": ("core/base",),
-    "sim/lib/os": ("core/base", "core/runtime"),
+    "sim/lib/check": _RUNTIME,
+    "sim/lib/os": _RUNTIME,
     "sim/lib/campaign": (*_RUN, "sim/lib/os"),
+    "sim/lib/reports": _CAMPAIGN,
+    "sim/lib/commands": (*_CAMPAIGN, "sim/lib/reports"),
+    "sim/lib/package": (*_LIBRARY, "sim/lib/commands"),
     "sim": ("core", "storage"),
     "sim/store/shards": ("core", "storage", "sim", "net/node/host"),
     "sim/store/shards/guest": ("core", "storage", "sim", "net/node/settings"),
@@ -79,15 +102,22 @@ MAY_INCLUDE = {
     "sim/store/real/calibrate": (*_SIM, "sim/lib/os", "sim/store/real", "net"),
     "scenarios": ("core", "storage", "net", "sim"),
     "reports": ("core", "storage", "net", "sim", "scenarios"),
-    "reports/trace": (*_RUN, "reports"),
-    "reports/campaign": (*_CAMPAIGN, *_REPORTS),
-    "tools/command_line": ("core/base", "core/runtime"),
-    "tools/paxsim_commands": (*_CAMPAIGN, *_REPORTS, "reports/campaign", "reports/trace", "net/console", "tools/command_line"),
-    "tools/paxosstored": ("core", "storage", "net", "tools/command_line"),
+    "tools/paxosstored": ("core", "storage", "net"),
     "tools": ("core", "storage", "net", "sim", "scenarios", "reports"),
     "tests": ("core", "storage", "net", "sim", "scenarios", "reports", "tools"),
 }
 _TOPS = {folder.split("/")[0] for folder in MAY_INCLUDE}
+
+
+def _place_of(path):
+    """Returns `path`, or for an installed header a path in the folder that implements it."""
+    installed = re.fullmatch(r"(?:sim/include/)?paxsim/(.*)\.h", path)
+    if not installed:
+        return path
+    if installed[1].startswith("runtime/"):
+        return f"sim/lib/{installed[1]}.h"
+    folder = next((folder for folder, names in _INSTALLED.items() if installed[1] in names.split()), "test")
+    return f"sim/lib/{folder}/{installed[1]}.h"
 
 
 def layer_of(path):
@@ -97,6 +127,8 @@ def layer_of(path):
 
 
 def _allowed(layer, included):
+    if included.startswith("sim/lib/runtime/") and {"core", "core/runtime"} & set(MAY_INCLUDE[layer]):
+        return True
     if layer.split("/")[0] == "sim" and layer_of(included) in _OUTSIDE_RUNS:
         return layer_of(included) in (layer, *MAY_INCLUDE[layer])
     return any((included + "/").startswith(folder + "/") for folder in (layer, *MAY_INCLUDE[layer]))
@@ -108,16 +140,20 @@ class IncludeDirection:
 
     def check(self, tree):
         for path in tree.cpp():
-            layer = layer_of(path)
+            layer = layer_of(_place_of(path))
             for number, line in tree.lines(path) if layer else ():
-                include = re.match(r'\s*#\s*include\s*"([^"]+)"', line)
+                include = re.match(r'\s*#\s*include\s*(?:"|<(?=paxsim/))([^">]+)', line)
                 if include:
                     yield from self._judge(path, number, layer, include.group(1))
 
     def _judge(self, path, number, layer, included):
         if "/" not in included or included.startswith("."):
             yield Finding(path, number, self.name, f'includes "{included}"', "write the path from the root of the tree")
-        elif included.split("/")[0] in _TOPS and not _allowed(layer, included):
+        elif (path.startswith(("sim/store/", "sim/examples/")) and included.startswith(("sim/lib/", "sim/include/"))
+              or path.startswith("sim/include/") and included.split("/")[0] in _TOPS):
+            yield Finding(path, number, self.name, f'includes "{included}", which users of the library do not have',
+                          "include <paxsim/...>, and move what is missing to sim/include/paxsim")
+        elif _place_of(included).split("/")[0] in _TOPS and not _allowed(layer, _place_of(included)):
             known = ", ".join(MAY_INCLUDE[layer]) or "nothing else"
             yield Finding(path, number, self.name, f'{layer} includes "{included}"',
                           f"{layer} knows only itself and {known}: declare the interface it needs on its own side")
@@ -131,7 +167,7 @@ class PosixDoor:
         for path in tree.cpp("core", "storage", "sim"):
             for number, line in tree.lines(path) if not path.startswith("storage/posix/") else ():
                 if re.match(r'\s*#\s*include\s*"storage/posix/', line):
-                    yield Finding(path, number, self.name, "includes storage/posix", "take a Disk* (core/runtime/disk.h)")
+                    yield Finding(path, number, self.name, "includes storage/posix", "take a Disk* (core/runtime/runtime.h)")
 
 
 class IndependentReference:

@@ -11,11 +11,11 @@ WORLD = ("storage/posix/",)
 # The simulator may open files and measure time, but its randomness and iteration order must depend only on its seed.
 DETERMINISTIC = SEAM + ("sim",)
 
-_EXECUTOR = "a shard is one thread: post to core/runtime/executor.h"
-_CLOCK = "ask core/runtime/clock.h, and keep times as core/runtime/time.h has them"
-_DISK = "go through core/runtime/disk.h"
-_NETWORK = "go through core/runtime/network.h"
-_RANDOM = "draw from core/runtime/random.h"
+_EXECUTOR = "a shard is one thread: post to paxsim/runtime/executor.h"
+_CLOCK = "ask a Clock, and keep times as paxsim/runtime/time.h has them"
+_DISK = "go through paxsim/runtime/disk.h"
+_NETWORK = "go through paxsim/runtime/network.h"
+_RANDOM = "draw from paxsim/runtime/random.h"
 _ORDER = "take absl::flat_hash_map for look-ups alone, boost::container::flat_map or absl::btree_map to go through"
 _WORDS = "return a Status or tell the observer; logging belongs to net/ and tools/"
 _OPTIONS = "pass it in an options struct"

@@ -1,7 +1,7 @@
+#include <isa-l/crc.h>
 #include <paxsim/determinism_hash.h>
 
 #include "core/base/check.h"
-#include "core/base/crc32c.h"
 
 namespace paxsim {
 namespace {
@@ -82,7 +82,10 @@ std::string_view ToString(EventKind kind) {
 }
 
 void DeterminismHash::MixContents(ActorId actor, std::string_view bytes, uint64_t offset) {
-  if (covers_contents_) MixNote(actor, offset << 32 | Crc32c(bytes));
+  if (!covers_contents_) return;
+  // ISA-L only reads the bytes.
+  auto* const data = reinterpret_cast<unsigned char*>(const_cast<char*>(bytes.data()));
+  MixNote(actor, offset << 32 | ~crc32_iscsi(data, static_cast<int>(bytes.size()), UINT32_MAX));
 }
 
 void DeterminismHash::StartRecording() {

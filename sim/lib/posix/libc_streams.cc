@@ -1,7 +1,5 @@
 // The functions of the C library that open, flush and close a FILE. A simulated FILE is a real one
 // (fopencookie) whose system calls are simulated, so fprintf and its kin need no replacement.
-#include "sim/lib/posix/libc.h"
-
 #include <fcntl.h>
 #include <paxsim/detail/guard.h>
 #include <paxsim/sim.h>
@@ -13,6 +11,7 @@
 #include <deque>
 
 #include "sim/lib/posix/call.h"
+#include "sim/lib/posix/libc.h"
 
 namespace paxsim::posix {
 namespace {

@@ -122,7 +122,7 @@ struct Sim::Description {
 };
 
 struct Sim::Running {
-  std::optional<PayloadRecorder> own_recorder;
+  std::unique_ptr<Recorder> own_recorder;
   std::optional<Injector> own_injector;
   Injector* injector = nullptr;
   std::optional<Buggify> buggify;
@@ -417,8 +417,10 @@ void Sim::Begin() {
                            : &running_->own_injector.emplace(this, std::move(faults));
   for (const auto& [kind, handler] : described.handlers) running_->injector->Handle(kind, handler);
   if (settings_.recording != nullptr) {
-    if (described.recorder == nullptr)
-      described.recorder = &running_->own_recorder.emplace(this, settings_.recording);
+    if (described.recorder == nullptr) {
+      running_->own_recorder = std::make_unique<PayloadRecorder>(this, settings_.recording);
+      described.recorder = running_->own_recorder.get();
+    }
     running_->injector->set_observer(described.recorder->faults());
   }
   if (!sometimes_.has_value()) sometimes_.emplace();

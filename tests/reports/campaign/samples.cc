@@ -9,6 +9,7 @@
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/planted.h"
+#include "sim/store/run/run_report.h"
 #include "sim/store/run/subject/store_catalogue.h"
 
 namespace paxosstore::reports {

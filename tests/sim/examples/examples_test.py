@@ -51,22 +51,20 @@ def setUpModule():
 
 
 class Library(unittest.TestCase):
-    def test_the_installed_headers_are_complete(self):
-        root = f"{TOP}/prefix/include/paxsim/tree"
-        for header in glob.glob(f"{root}/../**/*.h", recursive=True):
-            for included in re.findall(r'#include "((?!absl/).*)"', read(header)):
-                self.assertTrue(os.path.exists(f"{root}/{included}"), f"{header} includes {included}")
-
-    def test_the_store_includes_only_installed_headers_of_the_library(self):
-        """The folders that are left out belong to the store, or to the commands `calibrate` and `check`, which run no simulation."""
-        for path in glob.glob("sim/store/**/*.[ch]*", recursive=True) + glob.glob("tools/paxsim/*.[ch]*"):
-            for included in re.findall(r'#include "((?:sim/(?!store|lib/check/formats)|sim/lib/commands).*)"', read(path)):
-                self.assertTrue(os.path.exists(f"{TOP}/prefix/include/paxsim/tree/{included}"), f"{path} includes {included}")
+    def test_the_installed_headers_are_few_and_complete_and_keep_to_their_own_names(self):
+        headers = run("find * -type f", "prefix/include").split()
+        self.assertIn("paxsim/test.h", headers)
+        self.assertLessEqual(len(headers), 90)
+        for header in headers:
+            self.assertRegex(header, r"^paxsim/")
+            code = re.sub(r"//.*", "", read(f"{TOP}/prefix/include/{header}"))
+            self.assertLessEqual(set(re.findall(r'#include (?:"(?!absl/)|<(?=paxsim/))(.*)[">]', code)), set(headers), header)
+            self.assertEqual(re.findall(r"#\s*define (?!PAXSIM_).*|using namespace.*|.*paxosstore.*", code), [], header)
 
     def test_the_library_contains_nothing_of_the_store(self):
         symbols = run("nm --demangle prefix/lib*/libpaxsim*.a")
-        self.assertIn("paxosstore::sim::Simulation::Crash", symbols)
-        self.assertEqual(re.findall(r"\b(?:paxosstore::(?:model|storage|Shard|Router|Ballot|sim::World)|google::protobuf)\b", symbols), [])
+        self.assertIn("paxsim::Simulation::Crash", symbols)
+        self.assertEqual(re.findall(r"\b(?:paxosstore::(?!internal_planted_bug|PlantedBug)|google::protobuf)\w*", symbols), [])
 
     @only_nightly
     def test_the_properties_of_the_guide_build_against_it(self):

@@ -40,10 +40,10 @@ grep -q 'Stopped before event 5\.' "$work/output"
 report AndSaysSo $? "no stop before event 5"
 expect AnEventAfterTheEndIsRefused 2 "ends after event $event" "${debug[@]}" --event 99999999
 
-"$2" -std=c++20 -g -I. -x c++ -o "$work/values" - <<'END'
+"$2" -std=c++20 -g -I. -Isim/include -x c++ -o "$work/values" - <<'END'
 #include "core/paxos/ballot.h"
 #include "core/paxos/value.h"
-#include "sim/include/paxsim/runtime/time.h"
+#include "core/runtime/runtime.h"
 using namespace paxosstore;
 struct {
   NodeId node{2};

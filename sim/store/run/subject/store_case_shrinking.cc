@@ -1,6 +1,4 @@
 // The parts of StoreCase that tell the shrinker what to try.
-#include "sim/store/run/subject/store_case.h"
-
 #include <paxsim/judge.h>
 
 #include <algorithm>
@@ -9,6 +7,7 @@
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/probe/power_cut_probe.h"
 #include "sim/store/run/store_purposes.h"
+#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::sim {
 namespace {
