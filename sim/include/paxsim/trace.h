@@ -15,6 +15,8 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace paxsim {
@@ -134,7 +136,7 @@ struct TracedSync {
   NodeId node;
 };
 
-// The Paxos state of one object at one replica, in memory or on disk, from the moment `at` on.
+// The state of one replicated object at one replica, in memory or on disk, from the moment `at` on.
 struct TracedState {
   // Which copy of the state is meant: the one in memory, or the durable one on disk (the platter),
   // which survives a crash.
@@ -146,9 +148,20 @@ struct TracedState {
   EntryNumber chosen;        // the newest log entry that the replica knows to be chosen
   std::string chosen_value;  // the proposal id of the value of the entry `chosen`
   EntryNumber entry;         // the undecided log entry that the replica votes on; 0: none is known
-  std::string promised, accepted, value;
-  // What has just happened, such as "promises 2.1" or "accepts 1/1/4 at 2.1".
-  std::string what;
+  // The replica's vote on `entry` as names and texts that the protocol chooses, such as
+  // {{"term", "7"}, {"voted for", "n2"}}. An empty text means that the field is not set.
+  std::vector<std::pair<std::string, std::string>> vote;
+  std::string value;  // the proposal id of the value that the replica has voted for
+  std::string what;   // what has just happened, such as "votes for n2"
+
+  // Returns the text of the field `name` of the vote, or "" if there is none.
+  const std::string& VoteField(std::string_view name) const {
+    static const std::string kNone;
+    for (const auto& [field, text] : vote) {
+      if (field == name) return text;
+    }
+    return kNone;
+  }
 };
 
 // Free text about a node: its state from `at` on, or a remark on something that it has just done.
@@ -167,18 +180,18 @@ struct TracedDecision {
   Moment at;
   NodeId node;
   ObjectIndex object = kNoObject;
-  std::string text;    // continues the name of the node, such as "rejects ballot 2.1"
+  std::string text;    // continues the name of the node, such as "becomes the leader"
   std::string source;  // the place in the code, as "file:line"
 };
 
 // Records that a log entry has become chosen: a majority of the replicas has durably accepted its
-// value at one ballot. Possibly no replica knows this yet.
+// value in one round. Possibly no replica knows this yet.
 struct TracedChosen {
   Moment at;
   ObjectIndex object = kNoObject;
   EntryNumber entry;
-  std::string value;   // the proposal id of the chosen value
-  std::string ballot;  // the ballot at which the majority accepted the value
+  std::string value;  // the proposal id of the chosen value
+  std::string round;  // the protocol's name for the round in which the majority accepted the value
 };
 
 // Maps the id of a proposed value to a readable form of the object's content after that value is

@@ -94,11 +94,11 @@ struct Copier {
                      family, background, shares_frame)
   PAXSIM_COPY_FIELDS(TracedNode, at, node, state, why)
   PAXSIM_COPY_FIELDS(TracedFault, at, injects, nodes, text)
-  PAXSIM_COPY_FIELDS(TracedState, at, node, where, object, chosen, chosen_value, entry, promised,
-                     accepted, value, what)
+  PAXSIM_COPY_FIELDS(TracedState, at, node, where, object, chosen, chosen_value, entry, vote, value,
+                     what)
   PAXSIM_COPY_FIELDS(TracedNote, at, node, is_state, text, topic, decisions_before)
   PAXSIM_COPY_FIELDS(TracedDecision, at, node, object, text, source)
-  PAXSIM_COPY_FIELDS(TracedChosen, at, object, entry, value, ballot)
+  PAXSIM_COPY_FIELDS(TracedChosen, at, object, entry, value, round)
   PAXSIM_COPY_FIELDS(TracedValue, id, text)
   PAXSIM_COPY_FIELDS(TracedOperation, client, name, sequence, object, command, reply, version,
                      started, ended, end, attempts, guilty)

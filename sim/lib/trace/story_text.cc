@@ -1,5 +1,3 @@
-#include "sim/lib/trace/story.h"
-
 #include <paxsim/story_text.h>
 
 #include <algorithm>
@@ -8,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
+#include "sim/lib/trace/story.h"
 
 namespace paxsim {
 namespace {
@@ -59,13 +58,18 @@ std::vector<std::string> VolatileVotes(const Trace& trace, const StoryFocus& foc
   }
   const auto votes = [](const TracedState& state) {
     if (state.entry == EntryNumber()) return std::string("no vote");
-    return absl::StrCat("entry ", state.entry.value(), ", promised ", state.promised,
-                        state.accepted.empty() ? "" : ", accepted ", state.accepted);
+    std::string line = absl::StrCat("entry ", state.entry.value());
+    for (const auto& [name, text] : state.vote) {
+      if (!text.empty()) absl::StrAppend(&line, ", ", name, " ", text);
+    }
+    return line;
   };
   std::vector<std::string> lines;
   for (const auto& [replica, states] : replicas) {
     const auto& [memory, disk] = states;
-    if (memory.promised.empty() || votes(memory) == votes(disk)) continue;
+    const bool has_voted =
+        std::ranges::any_of(memory.vote, [](const auto& field) { return !field.second.empty(); });
+    if (!has_voted || votes(memory) == votes(disk)) continue;
     lines.push_back(MachineName(trace, memory.node) + " [" +
                     PrintableLine(trace.objects[memory.object]) + "] " + votes(memory) +
                     " (disk: " + votes(disk) + ")");

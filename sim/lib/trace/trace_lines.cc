@@ -56,7 +56,7 @@ void AddReplicaLines(const Trace& trace, std::vector<TraceLine>* lines) {
                       {},
                       "[" + trace.objects[chosen.object] + "] entry " + ToString(chosen.entry) +
                           " is chosen: a majority of disks holds " + chosen.value + " at " +
-                          chosen.ballot,
+                          chosen.round,
                       chosen.object,
                       chosen.entry});
   }

@@ -183,8 +183,7 @@ void ScheduleRecorder::OnTold(const SmallReplica::Told& told) {
   const auto pending = [this](TracedState& state, EntryId entry, const AcceptorState& is) {
     See(is.value);
     state.entry = entry;
-    state.promised = Text(is.promised);
-    state.accepted = Text(is.accepted);
+    state.vote = {{"promised", Text(is.promised)}, {"accepted", Text(is.accepted)}};
     state.value = IdOf(is.value);
     trace_->states.push_back(state);
   };

@@ -97,8 +97,7 @@ void Maker::Hold(NodeId node, TracedState::Where where, std::string what) {
   state.chosen = held.chosen;
   state.chosen_value = held.chosen_value;
   if (!held.promised.empty()) state.entry = held.chosen.Next();
-  state.promised = held.promised;
-  state.accepted = held.accepted;
+  state.vote = {{"promised", held.promised}, {"accepted", held.accepted}};
   state.value = held.value;
   state.what = std::move(what);
   trace_.states.push_back(std::move(state));

@@ -84,7 +84,7 @@ Trace OneOfEverything() {
   state.node = kTwo;
   state.object = 0;
   state.entry = EntryId(1);
-  state.promised = state.accepted = "0.1";
+  state.vote = {{"promised", "0.1"}, {"accepted", "0.1"}};
   state.value = "1/1/1";
   state.what = "accepts 1/1/1 at 0.1";
   trace.states = {state};

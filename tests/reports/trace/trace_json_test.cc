@@ -85,8 +85,7 @@ TEST(TraceJson, AStateKeepsAllThatAReplicaHolds) {
   state.chosen = EntryId(4);
   state.chosen_value = "1/1/9";
   state.entry = EntryId(5);
-  state.promised = "2.1";
-  state.accepted = "1.2";
+  state.vote = {{"promised", "2.1"}, {"accepted", "1.2"}};
   state.value = "2/1/3";
   state.what = "promises 2.1";
   trace.states = {state};
@@ -96,8 +95,9 @@ TEST(TraceJson, AStateKeepsAllThatAReplicaHolds) {
   EXPECT_THAT(list["chosen"], ElementsAre(4));
   EXPECT_THAT(list["entry"], ElementsAre(5));
   EXPECT_THAT(TextsOf(page, list["chosenValue"]), ElementsAre("1/1/9"));
-  EXPECT_THAT(TextsOf(page, list["promised"]), ElementsAre("2.1"));
-  EXPECT_THAT(TextsOf(page, list["accepted"]), ElementsAre("1.2"));
+  EXPECT_EQ(list["vote"][0]["name"], "promised");
+  EXPECT_THAT(TextsOf(page, list["vote"][0]["text"]), ElementsAre("2.1"));
+  EXPECT_THAT(TextsOf(page, list["vote"][1]["text"]), ElementsAre("1.2"));
   EXPECT_THAT(TextsOf(page, list["value"]), ElementsAre("2/1/3"));
   EXPECT_THAT(TextsOf(page, list["what"]), ElementsAre("promises 2.1"));
 }

@@ -21,7 +21,10 @@ paxosstore::sim::Trace Hostile() {
   trace.scenario = trace.replay = evil;
   for (auto& object : trace.objects) object += evil;
   for (auto& message : trace.messages) message.text += evil;
-  for (auto& state : trace.states) state.what = state.promised = evil;
+  for (auto& state : trace.states) {
+    state.what = evil;
+    state.vote = {{evil, evil}};
+  }
   for (auto& value : trace.values) value.text = evil;
   for (auto& fault : trace.faults) fault.text = evil;
   for (auto& operation : trace.operations) operation.command = operation.reply = evil;

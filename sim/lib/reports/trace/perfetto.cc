@@ -142,14 +142,13 @@ void Drawing::DrawSyncs() {
 void Drawing::DrawStates() {
   for (const TracedState& state : trace_.states) {
     const bool memory = state.where == TracedState::Where::kMemory;
-    events_.Moment(Of(state.node, memory ? kMemory : kPlatter), state.what, state.at.time,
-                   {{"object", Object(state.object)},
-                    {"chosen", ToString(state.chosen)},
-                    {"chosen value", state.chosen_value},
-                    {"pending entry", ToString(state.entry)},
-                    {"promised", state.promised},
-                    {"accepted", state.accepted},
-                    {"value", state.value}});
+    TraceEvents::Args args = {{"object", Object(state.object)},
+                              {"chosen", ToString(state.chosen)},
+                              {"chosen value", state.chosen_value},
+                              {"pending entry", ToString(state.entry)}};
+    for (const auto& [name, text] : state.vote) args.emplace_back(name, text);
+    args.emplace_back("value", state.value);
+    events_.Moment(Of(state.node, memory ? kMemory : kPlatter), state.what, state.at.time, args);
   }
 }
 
@@ -232,7 +231,7 @@ void Drawing::DrawMoments() {
                    "entry " + ToString(chosen.entry) + " of " + Object(chosen.object),
                    chosen.at.time,
                    {{"value", chosen.value},
-                    {"ballot", chosen.ballot},
+                    {"ballot", chosen.round},
                     {"holds", std::string(contents_[chosen.value])}});
   }
   if (!trace_.failure.has_value()) return;

@@ -145,8 +145,18 @@ json States(const std::vector<TracedState>& rows, Texts& texts) {
   list["chosen"] = ColumnOf(rows, [](const S& s) { return s.chosen.value(); });
   list["entry"] = ColumnOf(rows, [](const S& s) { return s.entry.value(); });
   list["chosenValue"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.chosen_value); });
-  list["promised"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.promised); });
-  list["accepted"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.accepted); });
+  std::vector<std::string> names;
+  for (const S& row : rows) {
+    for (const auto& [name, text] : row.vote) {
+      if (std::ranges::find(names, name) == names.end()) names.push_back(name);
+    }
+  }
+  list["vote"] = json::array();
+  for (const std::string& name : names) {
+    json& field = list["vote"].emplace_back();
+    field["name"] = Shown(name);
+    field["text"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.VoteField(name)); });
+  }
   list["value"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.value); });
   list["what"] = ColumnOf(rows, [&](const S& s) { return texts.Add(s.what); });
   return list;
@@ -227,7 +237,7 @@ json Chosen(const std::vector<TracedChosen>& rows, Texts& texts) {
   list["object"] = ColumnOf(rows, [](const C& c) { return IndexOf(c.object); });
   list["entry"] = ColumnOf(rows, [](const C& c) { return c.entry.value(); });
   list["value"] = ColumnOf(rows, [&](const C& c) { return texts.Add(c.value); });
-  list["ballot"] = ColumnOf(rows, [&](const C& c) { return texts.Add(c.ballot); });
+  list["ballot"] = ColumnOf(rows, [&](const C& c) { return texts.Add(c.round); });
   return list;
 }
 

@@ -44,9 +44,17 @@ void StateRecorder::Become(ObjectIndex object, NodeId node, Where where, Held he
   Held& before = At(object, node, where);
   if (before == held) return;
   before = std::move(held);
-  book_->trace().states.push_back({book_->Now(), node, where, object, before.chosen,
-                                   before.chosen_value, before.entry, Text(before.promised),
-                                   Text(before.accepted), before.value, std::move(what)});
+  book_->trace().states.push_back(
+      {book_->Now(),
+       node,
+       where,
+       object,
+       before.chosen,
+       before.chosen_value,
+       before.entry,
+       {{"promised", Text(before.promised)}, {"accepted", Text(before.accepted)}},
+       before.value,
+       std::move(what)});
 }
 
 void StateRecorder::Hear(const Report& report) {

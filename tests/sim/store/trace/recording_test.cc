@@ -121,7 +121,7 @@ TEST_P(Recording, EachChosenEntryOfTheLedgerIsThereOnce) {
   std::set<Entry> found;
   for (const TracedChosen& chosen : trace.chosen) {
     EXPECT_TRUE(
-        found.emplace(trace.objects[chosen.object], chosen.entry, chosen.value, chosen.ballot)
+        found.emplace(trace.objects[chosen.object], chosen.entry, chosen.value, chosen.round)
             .second);
   }
   EXPECT_EQ(found, wanted);

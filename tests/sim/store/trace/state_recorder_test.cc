@@ -47,7 +47,7 @@ TEST_F(States, MemoryAcceptsBeforeThePlatterHoldsIt) {
     ASSERT_TRUE(memory.has_value() && platter.has_value());
     EXPECT_GE(platter->at.time - memory->at.time, Microseconds(100));
     EXPECT_EQ(platter->value, memory->value);
-    EXPECT_EQ(platter->accepted, memory->accepted);
+    EXPECT_EQ(platter->VoteField("accepted"), memory->VoteField("accepted"));
     EXPECT_THAT(platter->what, HasSubstr(memory->value));
   }
 }
@@ -62,17 +62,17 @@ TEST_F(States, EachIsComplete) {
   EXPECT_EQ(learns->chosen, EntryId(1));
   EXPECT_EQ(learns->chosen_value, trace().chosen[0].value);
   EXPECT_EQ(learns->entry, EntryId());
-  EXPECT_EQ(learns->promised + learns->accepted + learns->value, "");
+  EXPECT_EQ(learns->VoteField("promised") + learns->VoteField("accepted") + learns->value, "");
   for (const Where where : {Where::kMemory, Where::kPlatter}) {
     const auto states = StatesOf(trace(), n2, where);
     const auto second = std::find_if(states.begin(), states.end(), [](const TracedState& s) {
-      return s.entry == EntryId(2) && !s.accepted.empty();
+      return s.entry == EntryId(2) && !s.VoteField("accepted").empty();
     });
     ASSERT_NE(second, states.end());
     EXPECT_EQ(second->chosen, EntryId(1));
     EXPECT_EQ(second->chosen_value, trace().chosen[0].value);
     EXPECT_EQ(second->value, trace().chosen[1].value);
-    EXPECT_FALSE(second->promised.empty());
+    EXPECT_FALSE(second->VoteField("promised").empty());
     EXPECT_EQ(trace().objects[second->object], "k");
   }
 }
@@ -84,9 +84,9 @@ TEST_F(States, APromiseIsToldAsOne) {
   const auto memory = First(trace(), n3, Where::kMemory, "promises ");
   const auto platter = First(trace(), n3, Where::kPlatter, "stores the promise ");
   ASSERT_TRUE(memory.has_value() && platter.has_value());
-  EXPECT_EQ(memory->what, "promises " + memory->promised);
-  EXPECT_EQ(platter->promised, memory->promised);
-  EXPECT_EQ(memory->accepted + memory->value, "");
+  EXPECT_EQ(memory->what, "promises " + memory->VoteField("promised"));
+  EXPECT_EQ(platter->VoteField("promised"), memory->VoteField("promised"));
+  EXPECT_EQ(memory->VoteField("accepted") + memory->value, "");
 }
 
 TEST_F(States, ACrashTakesMemoryAndLeavesThePlatter) {
@@ -102,7 +102,8 @@ TEST_F(States, ACrashTakesMemoryAndLeavesThePlatter) {
   EXPECT_EQ(gone.what, "is gone with its process");
   EXPECT_EQ(gone.chosen, EntryId());
   EXPECT_EQ(gone.entry, EntryId());
-  EXPECT_EQ(gone.chosen_value + gone.promised + gone.accepted + gone.value, "");
+  EXPECT_EQ(
+      gone.chosen_value + gone.VoteField("promised") + gone.VoteField("accepted") + gone.value, "");
   EXPECT_EQ(StatesOf(trace(), n2, Where::kPlatter).back().at, durable.at);
 
   world_.Start(n2);
@@ -112,8 +113,8 @@ TEST_F(States, ACrashTakesMemoryAndLeavesThePlatter) {
   EXPECT_EQ(back.chosen, durable.chosen);
   EXPECT_EQ(back.chosen_value, durable.chosen_value);
   EXPECT_EQ(back.entry, durable.entry);
-  EXPECT_EQ(back.promised, durable.promised);
-  EXPECT_EQ(back.accepted, durable.accepted);
+  EXPECT_EQ(back.VoteField("promised"), durable.VoteField("promised"));
+  EXPECT_EQ(back.VoteField("accepted"), durable.VoteField("accepted"));
   EXPECT_EQ(back.value, durable.value);
 }
 
@@ -262,7 +263,7 @@ TEST_F(ToldStates, ANewPromiseOverAnAcceptIsToldAsAPromise) {
   ASSERT_EQ(states().size(), 3u);
   EXPECT_EQ(states()[0].what, "accepts 1/1/1 at 1.1");
   EXPECT_EQ(states()[1].what, "promises 2.2");
-  EXPECT_EQ(states()[1].accepted, "1.1");
+  EXPECT_EQ(states()[1].VoteField("accepted"), "1.1");
   EXPECT_EQ(states()[2].what, "accepts 1/1/1 at 2.2");
 }
 

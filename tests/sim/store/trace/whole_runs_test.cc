@@ -155,8 +155,9 @@ class LastStates {
  public:
   explicit LastStates(const Trace& trace) : trace_(trace) {
     for (const TracedState& state : trace.states) {
-      last_[{state.node, state.where, state.object}] = {
-          state.chosen, state.chosen_value, state.promised, state.accepted, state.value};
+      last_[{state.node, state.where, state.object}] = {state.chosen, state.chosen_value,
+                                                        state.VoteField("promised"),
+                                                        state.VoteField("accepted"), state.value};
     }
   }
   Shown Of(NodeId node, Where where, const std::string& object) const {

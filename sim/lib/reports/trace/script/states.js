@@ -37,12 +37,11 @@ class StateBook {
   // What a row says, as texts by the name of the field; of row -1, that nothing was there.
   fields(i) {
     const {states, texts} = this.run;
-    if (i < 0) return {chosen: "–", chosenValue: "–", entry: "–", promised: "–", accepted: "–", value: "–"};
     const text = (column) => texts[column[i]] || "–";
     const number = (column) => (column[i] > 0 ? String(column[i]) : "–");
     return {
       chosen: number(states.chosen), chosenValue: text(states.chosenValue), entry: number(states.entry),
-      promised: text(states.promised), accepted: text(states.accepted), value: text(states.value),
+      ...Object.fromEntries(states.vote.map((field) => [field.name, text(field.text)])), value: text(states.value),
     };
   }
 }
