@@ -1,6 +1,11 @@
 cmake_minimum_required(VERSION 3.25)
 project(paxosstore VERSION 1.1.0 LANGUAGES C CXX)
 
+if(NOT PROJECT_IS_TOP_LEVEL)
+  include(cmake/Subproject.cmake)  # FetchContent and add_subdirectory get only the simulator library.
+  return()
+endif()
+
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(Defaults)       # language standard, output directories, linker
 include(Profile)        # profile-guided optimisation, for the preset `fast`

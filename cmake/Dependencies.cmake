@@ -1,18 +1,12 @@
 # Debian 12's own packages, nothing else; tools/setup installs them.
-set(CMAKE_THREAD_PREFER_PTHREAD ON)
-find_package(Threads REQUIRED)
-find_package(absl REQUIRED)
-find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS context headers)
+include(PaxsimDependencies)
 find_package(OpenSSL 3 REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(spdlog REQUIRED)
-find_package(CLI11 REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_path(PAXOSSTORE_MUSTACHE_INCLUDE kainjow/mustache.hpp REQUIRED)  # This library is one header.
 # These libraries are found by name, because not all of their Debian packages ship a CMake configuration.
-foreach(name isal lz4 sodium zstd)
+foreach(name lz4 sodium zstd)
   string(TOUPPER ${name} upper)
-  find_path(PAXOSSTORE_${upper}_INCLUDE NAMES ${name}.h isa-l.h REQUIRED)
+  find_path(PAXOSSTORE_${upper}_INCLUDE NAMES ${name}.h REQUIRED)
   find_library(PAXOSSTORE_${upper}_LIBRARY ${name} REQUIRED)
   add_library(paxosstore::${name} UNKNOWN IMPORTED)
   set_target_properties(paxosstore::${name} PROPERTIES
@@ -41,6 +35,4 @@ if(PAXOSSTORE_TESTS)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
   find_package(GTest REQUIRED)
   find_library(PAXOSSTORE_RAPIDCHECK_LIBRARY rapidcheck REQUIRED)
-  add_library(rapidcheck STATIC IMPORTED)
-  set_target_properties(rapidcheck PROPERTIES IMPORTED_LOCATION "${PAXOSSTORE_RAPIDCHECK_LIBRARY}")
 endif()

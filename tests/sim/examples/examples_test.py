@@ -133,6 +133,40 @@ class Tutorial(unittest.TestCase):
         self.assertNotIn("Paxos", read(f"{TOP}/tutorial/shards/report.html"))
 
 
+class Subproject(unittest.TestCase):
+    """Uses the library from its sources. Compiling it again takes minutes, so only the nightly test does that."""
+
+    WAYS = {"fetched": "include(FetchContent)\nFetchContent_Declare(paxsim SOURCE_DIR {})\nFetchContent_MakeAvailable(paxsim)",
+            "added": "add_subdirectory({} paxsim)"}
+
+    @classmethod
+    def setUpClass(cls):
+        for way, lines in cls.WAYS.items():
+            shutil.copytree("sim/examples/tutorial", f"{TOP}/{way}")
+            with open(f"{TOP}/{way}/CMakeLists.txt", "w", encoding="utf-8") as file:
+                file.write(re.sub(r"find_package.*", lines.format(os.getcwd()), read("sim/examples/tutorial/CMakeLists.txt")))
+            run(f"cmake -B build -G Ninja -DCMAKE_CXX_COMPILER={COMPILER} -DCMAKE_CXX_FLAGS= -DCMAKE_EXPORT_COMPILE_COMMANDS=ON", way)
+
+    def test_it_needs_nothing_of_the_store(self):
+        for way in self.WAYS:
+            self.assertNotRegex(read(f"{TOP}/{way}/build/CMakeCache.txt"), r"(?im)^\w*(protobuf|openssl|spdlog|lua|fuse|zstd|python)")
+            link = run("ninja -C build -t commands tutorial", way).splitlines()[-1]
+            self.assertEqual(set(re.findall(r"\w*paxsim\w*\.a", link)), {"libpaxsim.a", "libpaxsim_main.a"})
+
+    def test_the_user_gets_one_include_directory_and_none_of_our_flags(self):
+        for way in self.WAYS:
+            commands = json.loads(read(f"{TOP}/{way}/build/compile_commands.json"))
+            command = next(entry["command"] for entry in commands if entry["file"].endswith("step1.cc"))
+            self.assertEqual(re.findall(r" -(?:I|isystem )(\S+)", command), [os.path.abspath("sim/include")])
+            self.assertNotRegex(command, r" -([WOfg]|DPAXOSSTORE|include)")
+
+    @only_nightly
+    def test_the_tutorial_builds_and_finds_its_bug(self):
+        run("ninja -C build", "fetched")
+        self.assertIn("linearizability", run("build/tutorial --gtest_filter=Tutorial.Step1", "fetched", expect=1))
+        run("PAXSIM_SEEDS=10 build/tutorial --gtest_filter=Tutorial.Step3", "fetched")
+
+
 class OtherPeoplesCode(unittest.TestCase):
     """Each find is a test with a signature and a budget of seeds, which also checks that its seed repeats bit for bit."""
 
