@@ -1,13 +1,60 @@
 #include <paxsim/search.h>
+#include <paxsim/steps.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
+#include <vector>
 
 #include "absl/container/flat_hash_map.h"
-#include "sim/lib/check/usefulness.h"
 
 namespace paxsim {
 namespace {
+
+// Computes until when the effect of an unanswered operation could still be observed, so that the
+// linearizability search can ignore the operation afterwards.
+class Usefulness {
+ public:
+  // Analyses the history in `steps`. `traits` holds the traits of each operation (TraitsOfAll) and
+  // must outlive this object.
+  Usefulness(const Steps& steps, const std::vector<StepTraits>& traits);
+
+  // Returns true if a later answer could still show the effect of the unanswered `operation`, were
+  // it to take effect after the event number `event`.
+  bool IsUseful(uint32_t operation, uint64_t event) const;
+
+ private:
+  const std::vector<StepTraits>& traits_;
+  // For each state, the event number at which the last operation that requires this state ends.
+  absl::flat_hash_map<uint32_t, uint64_t> wanted_until_;
+  // The event number at which the last operation ends that depends on the state but does not
+  // require one particular state.
+  uint64_t any_until_ = 0;
+};
+
+std::vector<StepTraits> TraitsOfAll(const Steps& steps) {
+  std::vector<StepTraits> traits;
+  traits.reserve(steps.operations());
+  for (uint32_t i = 0; i < steps.operations(); ++i) traits.push_back(steps.TraitsOf(i));
+  return traits;
+}
+
+Usefulness::Usefulness(const Steps& steps, const std::vector<StepTraits>& traits)
+    : traits_(traits) {
+  for (uint32_t i = 0; i < traits.size(); ++i) {
+    const StepTraits& which = traits[i];
+    const Span span = steps.SpanOf(i);
+    if (!which.counts || which.blind() || (!span.answered() && !which.writes)) continue;
+    uint64_t& until = which.wants == StepTraits::kAny ? any_until_ : wanted_until_[which.wants];
+    until = std::max(until, span.end);
+  }
+}
+
+bool Usefulness::IsUseful(uint32_t operation, uint64_t event) const {
+  if (traits_[operation].makes == StepTraits::kAny || any_until_ > event) return true;
+  const auto until = wanted_until_.find(traits_[operation].makes);
+  return until != wanted_until_.end() && until->second > event;
+}
 
 constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep, in situations
 

@@ -1,21 +1,110 @@
 #include "sim/lib/shrink/why.h"
 
 #include <paxsim/sim_network.h>
+#include <paxsim/trace.h>
 
 #include <algorithm>
 #include <map>
 #include <numeric>
+#include <optional>
 #include <set>
+#include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "absl/strings/str_format.h"
 #include "sim/lib/shrink/neighbours.h"
 #include "sim/lib/shrink/premises.h"
-#include "sim/lib/shrink/run_steps.h"
 
 namespace paxsim {
 namespace {
+
+// Compares what the nodes decided in a failing and in a passing run.
+struct RunStep {
+  WhyResult::Step shown;
+  std::string object;  // empty if the step concerns the whole node
+  // Steps of the same kind count as equal. The kind is the source line, or else the text.
+  const std::string& kind() const { return shown.source.empty() ? shown.text : shown.source; }
+};
+
+struct StepDifference {
+  Instant at;                // the time of the first step that differs
+  bool of_object = false;    // whether that step concerns an object
+  bool both_decide = false;  // whether its node takes a step in both runs
+  std::vector<WhyResult::Row> rows;
+  size_t first_row = 0;  // the index of the first row that differs
+};
+
+constexpr size_t kRowsBefore = 3, kRowsAfter = 4;
+
+// The steps of one node about one object in both runs.
+struct StepLists {
+  std::vector<const RunStep*> failing, passing;
+};
+
+std::optional<StepDifference> DifferenceIn(const StepLists& lists, Instant end) {
+  const auto [failing, passing] =
+      std::ranges::mismatch(lists.failing, lists.passing, {}, &RunStep::kind, &RunStep::kind);
+  const bool in_failing = failing != lists.failing.end(),
+             in_passing = passing != lists.passing.end();
+  if (!in_failing && (!in_passing || (*passing)->shown.at.time > end)) return std::nullopt;
+  const RunStep& first = in_failing ? **failing : **passing;
+  const auto equal = static_cast<size_t>(failing - lists.failing.begin());
+  StepDifference difference{first.shown.at.time,
+                            !first.object.empty(),
+                            in_failing && in_passing,
+                            {},
+                            std::min(equal, kRowsBefore)};
+  if (in_passing) difference.at = std::min(difference.at, (*passing)->shown.at.time);
+  for (size_t i = equal - difference.first_row; i < equal + kRowsAfter; ++i) {
+    WhyResult::Row row;
+    if (i < lists.failing.size()) row.failing = lists.failing[i]->shown;
+    if (i < lists.passing.size()) row.passing = lists.passing[i]->shown;
+    if (row.failing || row.passing) difference.rows.push_back(std::move(row));
+  }
+  return difference;
+}
+
+// Returns the decisions in `trace` about `object` and about whole nodes, in their order; with an
+// empty `object`, all. If the run has no objects or no decisions, notes and messages count too.
+std::vector<RunStep> StepsOf(const Trace& trace, const std::string& object) {
+  std::vector<RunStep> steps;
+  for (const TracedDecision& decision : trace.decisions) {
+    const std::string name = decision.object == kNoObject ? "" : trace.objects[decision.object];
+    if (!object.empty() && !name.empty() && name != object) continue;
+    const std::string about = name.empty() || name == object ? "" : " (" + name + ")";
+    steps.push_back({{decision.at, decision.node, decision.text + about, decision.source}, name});
+  }
+  if (!trace.objects.empty() && !trace.decisions.empty()) return steps;
+  for (const TracedNote& note : trace.notes)
+    steps.push_back({{note.at, note.node, note.text, ""}, ""});
+  for (const TracedMessage& message : trace.messages) {
+    steps.push_back({{message.sent, message.from, "sends " + message.text, ""}, ""});
+    if (message.end == FrameEnd::kDelivered && message.ended.has_value())
+      steps.push_back({{*message.ended, message.to, "receives " + message.text, ""}, ""});
+  }
+  std::erase_if(steps, [&](const RunStep& step) { return step.shown.node.value() > trace.nodes; });
+  std::ranges::stable_sort(steps, {}, [](const RunStep& step) { return step.shown.at.event; });
+  return steps;
+}
+
+// Finds the first step that differs, up to the time `end` of the failing run. The steps of each
+// node about each object are compared separately, so their interleaving does not count. Steps about
+// a whole node count only if no others differ. Returns nullopt if none differs.
+std::optional<StepDifference> CompareSteps(const std::vector<RunStep>& failing,
+                                           const std::vector<RunStep>& passing, Instant end) {
+  std::map<std::pair<NodeId, std::string>, StepLists> all;
+  for (const RunStep& step : failing) all[{step.shown.node, step.object}].failing.push_back(&step);
+  for (const RunStep& step : passing) all[{step.shown.node, step.object}].passing.push_back(&step);
+  const auto order = [](const StepDifference& one) { return std::pair(!one.of_object, one.at); };
+  std::optional<StepDifference> first;
+  for (const auto& [key, lists] : all) {
+    std::optional<StepDifference> difference = DifferenceIn(lists, end);
+    if (difference && (!first || order(*difference) < order(*first))) first = std::move(difference);
+  }
+  return first;
+}
 
 // Of each purpose, at most this many choices are drawn again one by one.
 constexpr size_t kSingleChoicesMax = 6;

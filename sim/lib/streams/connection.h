@@ -3,23 +3,104 @@
 #define PAXOSSTORE_SIM_LIB_STREAMS_CONNECTION_H_
 
 #include <paxsim/event_queue.h>
+#include <paxsim/runtime/time.h>
 #include <paxsim/stream_options.h>
 
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "sim/lib/streams/receive_buffer.h"
-#include "sim/lib/streams/retransmission_timer.h"
 #include "sim/lib/streams/segment.h"
 
 namespace paxsim {
+
+// Reassembles one direction of a connection from its segments, and holds the unread bytes.
+class ReceiveBuffer {
+ public:
+  // Adds a DATA or FIN segment, unless it is a duplicate. REQUIRES: segments never overlap partly.
+  void Add(const Segment& segment) {
+    if (segment.sequence > next_) early_.try_emplace(segment.sequence, segment);
+    if (segment.sequence == next_) Append(segment);
+    while (const auto first = early_.extract(next_)) Append(first.mapped());
+  }
+  // Moves the first unread bytes to `buffer`, and fills it. REQUIRES: buffer.size() <= readable().
+  void Take(std::span<char> buffer) {
+    unread_.erase(0, unread_.copy(buffer.data(), buffer.size()));
+  }
+
+  // Returns the first sequence number that has not arrived.
+  uint64_t next() const { return next_; }
+  // Returns the sequence number at which a buffer of `capacity` bytes would overflow.
+  uint64_t WindowEnd(size_t capacity) const { return next_ - unread_.size() + capacity; }
+  size_t readable() const { return unread_.size(); }
+  // Returns true if the whole stream has arrived, including its FIN.
+  bool complete() const { return complete_; }
+  // Returns the number of bytes held, including those after a gap.
+  size_t bytes() const {
+    size_t sum = unread_.size();
+    for (const auto& [sequence, segment] : early_) sum += segment.data.size();
+    return sum;
+  }
+
+ private:
+  void Append(const Segment& segment) {
+    unread_ += segment.data;
+    next_ = segment.end();
+    complete_ = segment.kind == Segment::Kind::kFin;
+  }
+
+  std::string unread_;
+  std::map<uint64_t, Segment> early_;  // the segments after a gap, by sequence number
+  uint64_t next_ = 0;
+  bool complete_ = false;
+};
+
+// The timer of a connection that waits for its peer. Its delay grows until it is stopped.
+class RetransmissionTimer {
+ public:
+  // Creates a stopped timer whose events belong to `actor`. `queue` must outlive it.
+  RetransmissionTimer(EventQueue* queue, ActorId actor, ExponentialBackoff backoff)
+      : queue_(queue), actor_(actor), backoff_(backoff) {}
+  ~RetransmissionTimer() { Stop(); }
+  RetransmissionTimer(const RetransmissionTimer&) = delete;
+  RetransmissionTimer& operator=(const RetransmissionTimer&) = delete;
+
+  // Runs `work` after the next delay. REQUIRES: the timer is stopped or has fired.
+  void Start(Work work) {
+    if (!unanswered_since_.has_value()) unanswered_since_ = queue_->now();
+    delay_ = backoff_.After(delay_);
+    event_ = queue_->Schedule(queue_->now() + delay_, actor_, EventKind::kTimer, std::move(work));
+  }
+  // Cancels the work, and returns to the first delay.
+  void Stop() {
+    queue_->Cancel(std::exchange(event_, {}));
+    delay_ = {};
+    NoteAnswer();
+  }
+  void NoteAnswer() { unanswered_since_.reset(); }
+
+  bool stopped() const { return event_ == TimerId(); }
+  // Returns the time since the first Start after the last Stop or NoteAnswer; zero if there is
+  // none.
+  Duration unanswered() const { return queue_->now() - unanswered_since_.value_or(queue_->now()); }
+
+ private:
+  EventQueue* const queue_;
+  const ActorId actor_;
+  const ExponentialBackoff backoff_;
+  TimerId event_;
+  Duration delay_;
+  std::optional<Instant> unanswered_since_;
+};
 
 // The dependencies that all connections of one machine have in common.
 struct ConnectionContext {

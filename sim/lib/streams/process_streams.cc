@@ -1,16 +1,51 @@
 #include "sim/lib/streams/process_streams.h"
 
+#include <paxsim/runtime/executor.h>
+
 #include <algorithm>
 #include <list>
+#include <memory>
 #include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "absl/functional/any_invocable.h"
 #include "core/base/check.h"
-#include "sim/lib/streams/wakeup.h"
 
 namespace paxsim {
+
+// A function that an executor runs on request. Destroying the object cancels the request.
+class Wakeup {
+ public:
+  // `work` may destroy this object. The object may outlive the executors that it has used.
+  explicit Wakeup(absl::AnyInvocable<void()> work)
+      : state_(std::make_shared<State>(State{std::move(work)})) {}
+  Wakeup(const Wakeup&) = delete;
+  Wakeup& operator=(const Wakeup&) = delete;
+
+  // Makes `executor` run the work after `delay`, unless a request is already waiting.
+  void Request(Executor& executor, Duration delay = {}) {
+    if (std::exchange(state_->requested, true)) return;
+    Work run = [weak = std::weak_ptr(state_)] {
+      const std::shared_ptr<State> state = weak.lock();
+      if (state == nullptr) return;
+      state->requested = false;
+      state->work();
+    };
+    if (delay == Duration()) return executor.Post(std::move(run));
+    executor.After(delay, std::move(run));
+  }
+
+ private:
+  struct State {
+    absl::AnyInvocable<void()> work;
+    bool requested = false;
+  };
+
+  const std::shared_ptr<State> state_;
+};
+
 namespace {
 
 absl::Status StreamsEnded() { return absl::UnavailableError("The process has ended"); }

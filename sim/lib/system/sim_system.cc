@@ -1,10 +1,202 @@
 #include "sim/lib/system/sim_system.h"
 
-#include <utility>
+#include <paxsim/computer.h>
+#include <paxsim/runtime/system.h>
 
-#include "sim/lib/system/sim_loop.h"
+#include <algorithm>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "absl/cleanup/cleanup.h"
+#include "core/base/check.h"
+#include "sim/lib/streams/stream_stack.h"
 
 namespace paxsim {
+
+// An event loop of a simulated process. Its callbacks are ordinary events of the process, and do
+// not run on fibers. Run only blocks its thread until Stop.
+//
+// All posted work waits in one queue, as in a real loop. Work from another thread of the process is
+// delayed by purposes::kThreadDelay, and later work waits behind it.
+class SimLoop : public EventLoop {
+ public:
+  // Creates a loop of the latest process of `stack`. The loop may outlive the process and its
+  // machine, and does nothing then. The simulator may call all functions except Run.
+  SimLoop(std::shared_ptr<Scheduler> scheduler, StreamStack* stack);
+  ~SimLoop() override { Close(); }
+
+  void Post(Work work) override;
+  TimerId After(Duration delay, Work work) override;
+  void Cancel(TimerId timer) override;
+  void Run() override;
+  void Stop() override;
+  Streams& streams() override { return *streams_; }
+
+  // Destroys all waiting and later work and completions without running them.
+  void Close();
+
+ private:
+  // One piece of work. Its id is a sequence number, followed by kSlotBits bits of the slot's index.
+  struct Slot {
+    Work work;
+    uint64_t id = 0;  // 0 if the slot is free
+    TimerId event;
+  };
+  // The state of Run, which may still return after the loop has been destroyed.
+  struct Runner {
+    const void* fiber = nullptr;  // the thread that is in Run
+    bool stopped = false;
+  };
+  static constexpr int kSlotBits = 24;
+
+  bool open() const { return !closed_ && scheduler_->alive(); }
+  bool running() const { return runner_->fiber != nullptr && !runner_->stopped; }
+  // Returns how long the loop takes to react to the caller.
+  Duration DelayFromCaller();
+  Slot& Add(Work work);
+  // Returns the slot of `id`, or null if that work has run or has been dropped.
+  Slot* Find(uint64_t id);
+  Work Release(Slot& slot);
+  void OnDue(uint64_t id);
+  // Schedules the oldest work that became due while the loop was not running, if there is any.
+  void CatchUp();
+  void Execute(uint64_t id);
+
+  const std::shared_ptr<Scheduler> scheduler_;
+  const std::shared_ptr<Runner> runner_ = std::make_shared<Runner>();
+  const std::unique_ptr<ProcessStreams> streams_;
+  std::vector<Slot> slots_;
+  std::vector<uint32_t> free_slots_;
+  uint64_t sequence_ = 0;
+  std::deque<uint64_t> overdue_;  // the ids of the work whose time has passed, in order
+  TimerId catch_up_;              // the event that runs the first of overdue_
+  Instant last_post_;             // the virtual time at which the newest posted work is due
+  bool closed_ = false;
+};
+
+SimLoop::SimLoop(std::shared_ptr<Scheduler> scheduler, StreamStack* stack)
+    : scheduler_(std::move(scheduler)), streams_(stack->NewStreams(this)) {
+  if (scheduler_->alive()) scheduler_->loops.push_back(this);
+}
+
+void SimLoop::Close() {
+  if (open()) {
+    EventQueue& queue = scheduler_->process->simulation().queue();
+    for (const Slot& slot : slots_) queue.Cancel(slot.event);
+    queue.Cancel(catch_up_);
+  }
+  closed_ = true;
+  std::erase(scheduler_->loops, this);
+  // The work and the completions may own this loop, so no member is used after their destruction.
+  const std::vector<Slot> dropped = std::exchange(slots_, {});
+  streams_->Close();
+}
+
+Duration SimLoop::DelayFromCaller() {
+  const bool from_other_thread = scheduler_->current != nullptr
+                                     ? scheduler_->current != this
+                                     : scheduler_->process->fiber_id() != nullptr;
+  return from_other_thread && running() ? scheduler_->DrawDelay() : Duration();
+}
+
+void SimLoop::Post(Work work) {
+  if (!open()) return;
+  EventQueue& queue = scheduler_->process->simulation().queue();
+  last_post_ = std::max(last_post_, queue.now() + DelayFromCaller());
+  Slot& slot = Add(std::move(work));
+  slot.event = queue.Schedule(last_post_, scheduler_->process->actor(), EventKind::kPost,
+                              [this, id = slot.id] { OnDue(id); });
+}
+
+TimerId SimLoop::After(Duration delay, Work work) {
+  if (!open()) return TimerId(~uint64_t{0});
+  constexpr Duration kDelayMax = Seconds(1'000'000'000);  // A longer one could overflow the time.
+  Slot& slot = Add(std::move(work));
+  slot.event = scheduler_->process->executor().After(std::min(delay, kDelayMax),
+                                                     [this, id = slot.id] { OnDue(id); });
+  return TimerId(slot.id);
+}
+
+void SimLoop::Cancel(TimerId timer) {
+  Slot* const slot = Find(timer.value());
+  if (slot == nullptr) return;
+  if (open()) scheduler_->process->simulation().queue().Cancel(slot->event);
+  Release(*slot);
+}
+
+void SimLoop::Run() {
+  ::paxsim::Process* const process = scheduler_->process;
+  if (process == nullptr) return;
+  if (process->ended()) return process->Sleep({});  // This unwinds the calling thread.
+  CHECK_MSG(process->CanBlock(), "EventLoop::Run was called outside a thread of its process");
+  CHECK_MSG(runner_->fiber == nullptr, "EventLoop::Run was called on a loop that is running");
+  const std::shared_ptr<Runner> runner = runner_;
+  if (!runner->stopped) {
+    runner->fiber = process->fiber_id();
+    CatchUp();
+    process->Sleep(::paxsim::kForever);
+  }
+  *runner = {};
+}
+
+void SimLoop::Stop() {
+  if (!open()) return;
+  if (running()) scheduler_->process->Wake(runner_->fiber, DelayFromCaller());
+  runner_->stopped = true;
+}
+
+SimLoop::Slot& SimLoop::Add(Work work) {
+  if (free_slots_.empty()) {
+    CHECK_LT(slots_.size(), size_t{1} << kSlotBits);
+    free_slots_.push_back(static_cast<uint32_t>(slots_.size()));
+    slots_.emplace_back();
+  }
+  Slot& slot = slots_[free_slots_.back()];
+  slot.work = std::move(work);
+  slot.id = ++sequence_ << kSlotBits | free_slots_.back();
+  free_slots_.pop_back();
+  return slot;
+}
+
+SimLoop::Slot* SimLoop::Find(uint64_t id) {
+  const uint64_t index = id & ((uint64_t{1} << kSlotBits) - 1);
+  return id != 0 && index < slots_.size() && slots_[index].id == id ? &slots_[index] : nullptr;
+}
+
+Work SimLoop::Release(Slot& slot) {
+  slot.id = 0;
+  free_slots_.push_back(static_cast<uint32_t>(&slot - slots_.data()));
+  return std::exchange(slot.work, nullptr);
+}
+
+void SimLoop::OnDue(uint64_t id) {
+  if (running() && overdue_.empty()) return Execute(id);
+  overdue_.push_back(id);
+}
+
+void SimLoop::CatchUp() {
+  if (overdue_.empty() || catch_up_ != TimerId()) return;
+  catch_up_ = scheduler_->process->executor().After({}, [this] {
+    catch_up_ = {};
+    if (!running()) return;
+    const uint64_t id = overdue_.front();
+    overdue_.pop_front();
+    CatchUp();
+    Execute(id);
+  });
+}
+
+void SimLoop::Execute(uint64_t id) {
+  Slot* const slot = Find(id);
+  if (slot == nullptr) return;
+  scheduler_->current = this;
+  const absl::Cleanup leave = [scheduler = scheduler_.get()] { scheduler->current = nullptr; };
+  Release (*slot)();
+}
+
 namespace {
 
 class SeededRandom : public Random {

@@ -11,6 +11,6 @@ paxosstore_embed_text(OUT "${out}/style.cc" NAME kTraceStyle FILES page.css)
 paxosstore_embed_text(OUT "${out}/body.cc" NAME kTraceBody FILES body.html)
 
 paxosstore_library(paxsim_trace_reports
-  SOURCES note_ends.cc page.cc perfetto.cc trace_events.cc trace_json.cc trace_words.cc
+  SOURCES note_ends.cc page.cc perfetto.cc trace_json.cc trace_words.cc
     "${out}/script.cc" "${out}/style.cc" "${out}/body.cc"
   LINK paxsim_reports paxsim_trace nlohmann_json::nlohmann_json absl::flat_hash_map absl::str_format absl::strings)
