@@ -90,30 +90,6 @@ Condition DrawCondition(std::span<const Milestone> milestones, RandomStream& ran
 // interval `spell`.
 void PlanStart(FamilyPlanner& family, const Spell& spell, FaultKind start);
 void PlanStartAndEnd(FamilyPlanner& family, const Spell& spell, FaultKind start, FaultKind end);
-void PlanCrash(FamilyPlanner& family, const Spell& spell);
-void PlanZoneOutage(FamilyPlanner& family, const Spell& spell);
-void PlanPartition(FamilyPlanner& family, const Spell& spell);
-void PlanBadLinks(FamilyPlanner& family, const Spell& spell);
-void PlanRing(FamilyPlanner& family, const Spell& spell);
-void PlanFlapping(FamilyPlanner& family, const Spell& spell);
-void PlanSlowLink(FamilyPlanner& family, const Spell& spell);
-void PlanOneWayLink(FamilyPlanner& family, const Spell& spell);
-void PlanBandwidth(FamilyPlanner& family, const Spell& spell);
-void PlanCorruption(FamilyPlanner& family, const Spell& spell);
-void PlanDiskStall(FamilyPlanner& family, const Spell& spell);
-void PlanSlowDisk(FamilyPlanner& family, const Spell& spell);
-void PlanDamage(FamilyPlanner& family, const Spell& spell, FaultKind kind, uint64_t amount_max);
-void PlanBadReads(FamilyPlanner& family, const Spell& spell, FaultKind kind,
-                  uint32_t FaultLimits::*percent_max);
-void PlanRollback(FamilyPlanner& family, const Spell& spell);
-void PlanLostFile(FamilyPlanner& family, const Spell& spell);
-void PlanWipe(FamilyPlanner& family, const Spell& spell);
-void PlanCrashLoop(FamilyPlanner& family, const Spell& spell,
-                   std::span<const Milestone> milestones);
-void PlanSlowThread(FamilyPlanner& family, const Spell& spell);
-
-// Appends all faults of the family ClockErrors, which begins with a fault for every node.
-void PlanClockErrors(FamilyPlanner& family);
 
 }  // namespace paxsim
 

@@ -53,6 +53,15 @@ uint32_t DrawMinority(const PlanFrame& frame, RandomStream& random) {
   return nodes;
 }
 
+// Half of the faults are injected at once. The others are injected up to 25 ms later, among the
+// steps that follow the milestone.
+Condition DrawCondition(std::span<const Milestone> milestones, RandomStream& random) {
+  Condition when{.milestone = milestones[random.Below(milestones.size())]};
+  when.times = static_cast<uint32_t>(1 + random.Below(uint64_t{1} << random.Below(4)));
+  if (random.Below(2) == 0) when.delay = random.Between({}, Microseconds(200 << random.Below(8)));
+  return when;
+}
+
 // Plans a fault of one node that needs no end.
 void PlanStart(FamilyPlanner& family, const Spell& spell, FaultKind start) {
   family.plan.push_back({.at = spell.begin, .kind = start, .node = family.DrawNode()});
