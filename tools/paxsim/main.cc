@@ -21,8 +21,9 @@ int main(int argc, char** argv) {
       "Runs a cluster of the store in one thread and in virtual time. A seed decides all faults.\n"
       "Oracles check that the store keeps its promises.",
       "paxsim");
-  const auto paxosstored = [](paxosstore::System& system, const std::vector<std::string>& flags) {
-    return paxosstore::RunPaxosstored(system, flags, "simulated");
+  const auto paxosstored = [](paxosstore::System& system, const std::vector<std::string>& flags,
+                              paxosstore::ShardTap* tap) {
+    return paxosstore::RunPaxosstored(system, flags, "simulated", tap);
   };
   paxosstore::sim::SetNodePrograms({paxosstored, paxosstore::admin::RunPaxosctl});
   StoreHooks hooks(argv[0]);

@@ -14,6 +14,7 @@ void ClusterStatus::SetSettled(NodeId node, bool settled) {
 }
 
 void ClusterStatus::EndDisturbance() {
+  is_disturbed_by_operator_ = false;
   if (!free_of_faults_since_.has_value()) free_of_faults_since_ = Now();
 }
 

@@ -25,9 +25,13 @@ class ClusterStatus final : public ClusterFacts {
   const std::set<NodeId>& settled_members() const { return settled_; }
   void SetSettled(NodeId node, bool settled);
   // Records that a fault begins. The cluster counts as disturbed until EndDisturbance.
-  void Disturb() { ++faults_, free_of_faults_since_.reset(); }
+  void DisturbByFault() { ++faults_, free_of_faults_since_.reset(); }
+  // Like DisturbByFault, for an action of the operator. The oracles do not know which nodes it
+  // affects, so they judge no gaps meanwhile.
+  void Disturb() { DisturbByFault(), is_disturbed_by_operator_ = true; }
+  bool is_disturbed_by_operator() const { return is_disturbed_by_operator_; }
   void EndDisturbance();
-  // Returns how often Disturb has been called.
+  // Returns how often the cluster has been disturbed.
   uint64_t faults() const { return faults_; }
   // Record that a planned stop or a change of members or slots begins and ends. Calls may nest.
   void BeginPlanned() { ++planned_; }
@@ -53,6 +57,7 @@ class ClusterStatus final : public ClusterFacts {
   const ServerSettings* const settings_;
   std::set<NodeId> settled_;
   uint64_t faults_ = 0;
+  bool is_disturbed_by_operator_ = false;
   std::optional<Instant> free_of_faults_since_;
   uint32_t planned_ = 0;  // the number of planned operations in progress
   Instant planned_until_;

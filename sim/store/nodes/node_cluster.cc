@@ -5,6 +5,7 @@
 
 #include "absl/strings/match.h"
 #include "sim/store/nodes/no_secrets.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
@@ -44,7 +45,8 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
       world_(std::move(world)),
       options_(std::move(options)),
       programs_(std::move(programs)),
-      history_(static_cast<uint32_t>(world_.objects.size())) {
+      history_(static_cast<uint32_t>(world_.objects.size())),
+      replicas_(std::make_unique<NodeReplicas>(this, world_)) {
   options_.server.has_limited_users = true;
   for (uint32_t i = 1; i <= world_.nodes; ++i) AddStation(AddNode(), "n" + std::to_string(i));
   for (const NodeId node : nodes()) {
@@ -61,6 +63,7 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
     InstallNode(node);
     status_.SetSettled(node, true);
   }
+  replicas_->Begin();
 }
 
 NodeCluster::~NodeCluster() = default;
@@ -104,7 +107,7 @@ void NodeCluster::InstallNode(NodeId machine, std::vector<std::string> flags, bo
   flags.insert(flags.begin(), {"--config", kConfigPath, "--any-size"});
   const auto program = [this, machine](System& system, std::vector<std::string> arguments) {
     if (damage_.IsRestored(machine)) arguments.emplace_back("--disk-restored");
-    return programs_.paxosstored(system, arguments);
+    return programs_.paxosstored(system, arguments, replicas_->TapOf(machine));
   };
   computer(machine).set_command(
       {.name = "paxosstored",
@@ -147,6 +150,12 @@ bool NodeCluster::ClaimDataLoss() {
 
 void NodeCluster::OnNodeChange(NodeId node, NodeChange change) {
   damage_.OnNodeChange(node, change);
+  replicas_->OnNodeChange(node, change);
+}
+
+void NodeCluster::OnEventEnded() {
+  replicas_->OnEventEnded();
+  Sim::OnEventEnded();
 }
 
 void NodeCluster::OnLog(NodeId machine, std::string_view line) {
@@ -156,6 +165,7 @@ void NodeCluster::OnLog(NodeId machine, std::string_view line) {
   if (observed()) Remark(machine, "logs: " + std::string(line));
   CheckNoSecret(*this, computer(machine).name(), line);
   if (line.find(" ready: ") != line.npos) computer(machine).MarkServing();
+  if (line.ends_with(": finishing the requests in progress")) replicas_->OnStopBegun(machine);
 }
 
 void NodeCluster::OnEnd(NodeId machine, const ProcessEnd& end) {
@@ -175,11 +185,13 @@ void NodeCluster::OnEnd(NodeId machine, const ProcessEnd& end) {
 void NodeCluster::SetDrift(NodeId node, PartsPerMillion drift) {
   if (drift.value() != 0) status_.DisturbClocks();
   Simulation::SetDrift(node, drift);
+  replicas_->ObserveClockFault(node, {}, drift.value());
 }
 
 void NodeCluster::JumpWall(NodeId node, Duration by) {
   status_.DisturbClocks();
   Simulation::JumpWall(node, by);
+  replicas_->ObserveClockFault(node, by, 0);
 }
 
 }  // namespace paxosstore::sim

@@ -1,6 +1,6 @@
 // A simulated cluster of whole nodes. Each machine runs the program paxosstored from a
-// configuration file on its disk. The simulator knows the programs only as an operator does: by
-// their command lines, files, ports, logs and exit codes.
+// configuration file on its disk. Clients and the operator know the programs only by their command
+// lines, files, ports, logs and exit codes. The oracles also see the shards (node_replicas.h).
 //
 // Node N runs on machine N. Further machines, which faults do not hit, run the clients, the
 // operator's commands, and second processes of a node.
@@ -29,6 +29,8 @@
 
 namespace paxosstore::sim {
 
+class NodeReplicas;
+
 class NodeCluster final : public paxsim::Sim {
  public:
   // Creates the machines, and writes the configuration file and the secret of each initial member.
@@ -43,6 +45,7 @@ class NodeCluster final : public paxsim::Sim {
   History& history() { return history_; }
   NodeDamage& damage() { return damage_; }
   ClusterStatus& status() { return status_; }
+  NodeReplicas& replicas() { return *replicas_; }
 
   // --- Machines ---
 
@@ -94,6 +97,7 @@ class NodeCluster final : public paxsim::Sim {
   };
   Station& AddStation(NodeId machine, std::string name);
   void OnNodeChange(NodeId node, NodeChange change) override;
+  void OnEventEnded() override;
   void OnLog(NodeId machine, std::string_view line);
   void OnEnd(NodeId machine, const ProcessEnd& end);
 
@@ -104,6 +108,7 @@ class NodeCluster final : public paxsim::Sim {
   ClusterStatus status_{this, &options_.server};
   NodeDamage damage_{this};
   bool has_lost_data_ = false;
+  const std::unique_ptr<NodeReplicas> replicas_;
   std::deque<Station> stations_;  // indexed by machine id - 1
 };
 

@@ -3,9 +3,15 @@
 #define PAXOSSTORE_SIM_STORE_NODES_NODE_OPTIONS_H_
 
 #include <cstdint>
+#include <functional>
+#include <vector>
 
 #include "core/runtime/system.h"
 #include "sim/store/clients/cluster_facts.h"
+
+namespace paxosstore {
+class ShardTap;
+}
 
 namespace paxosstore::sim {
 
@@ -25,7 +31,7 @@ struct NodeOptions {
 // The programs that simulated machines run. The binary supplies them, so the simulator shares no
 // code with them.
 struct NodePrograms {
-  Program paxosstored;
+  std::function<int(System&, const std::vector<std::string>& arguments, ShardTap*)> paxosstored;
   Program paxosctl;
 };
 

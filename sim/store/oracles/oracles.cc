@@ -128,6 +128,7 @@ void Oracles::Enable(Needs offered, const std::vector<std::string_view>& only) {
 }
 
 void Oracles::Disable() {
+  disabled_ = true;
   for (auto& listeners : listeners_) listeners.clear();
 }
 

@@ -31,6 +31,7 @@ class Oracles {
   void Enable(Needs offered, const std::vector<std::string_view>& only = {});
   // Notifies no oracle for the rest of the run.
   void Disable();
+  bool disabled() const { return disabled_; }
 
   // Calls the method `kEvent` of each oracle that overrides it.
   template <auto kEvent, typename... Arguments>
@@ -123,6 +124,7 @@ class Oracles {
   Tap tap_;
   StateBook* book_ = nullptr;
   Ledger ledger_;
+  bool disabled_ = false;
   size_t next_class_ = 0;  // the first class that Enable has not considered
   std::vector<std::unique_ptr<Oracle>> all_;
   std::vector<std::vector<Oracle*>> listeners_{events_};

@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "sim/store/clients/resp_clients.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/procedures.h"
 #include "sim/store/run/fault_plan.h"
@@ -35,6 +36,7 @@ class NodeRun final : public ScenarioRun {
   void Start() override;
   Duration BeginGrace(Duration grace) override {
     cuts_.Heal();
+    if (buggifies()) cluster_.replicas().SetRareChoicesUntil(cluster_.now());
     return grace;
   }
   bool HasRecovered() override { return !desk_.Unfinished().has_value(); }
@@ -162,7 +164,8 @@ void NodeRun::AwaitClients() {
 void NodeRun::Start() {
   // With a short time-out, load alone can make the outcome of a request unknown.
   const bool is_impatient = scenario_.world.shard.request_timeout < ShardOptions().request_timeout;
-  if (buggifies() || is_impatient) cluster_.status().Disturb();
+  if (buggifies() || is_impatient) cluster_.status().DisturbByFault();
+  if (buggifies()) cluster_.replicas().SetRareChoicesUntil(Health::kForEver);
   cluster_.Start(client_machine_.id());
   desk_.Begin("the founding", /*exclusive=*/false, [this] { AwaitFounding(); });
 }

@@ -14,8 +14,7 @@ StorageEngine& NativeReplica::engine() const {
   return checked_ != nullptr ? *checked_->engine : *host_.stores().engine;
 }
 
-void NativeReplica::Start(const ReplicaOptions& options) {
-  options_ = options;
+ShardHost::Hooks NativeReplica::MakeHooks() {
   ShardHost::Hooks hooks;
   hooks.on_opening = [this] { return ShardHost::StorageOptions{options_.store, options_.engines}; };
   hooks.on_opened = [this](ShardContext* context) { return OnOpened(context); };
@@ -38,9 +37,14 @@ void NativeReplica::Start(const ReplicaOptions& options) {
     if (host_.stores().engine->Applied(object) != EntryId())
       events_->OnEngineTold(ObjectStoredAs(object), entry);
   };
+  return hooks;
+}
+
+void NativeReplica::Start(const ReplicaOptions& options) {
+  options_ = options;
   host_.Init(Route{seam_.self, seam_.shard, seam_.placement, seam_.zones},
              {seam_.clock, seam_.executor, seam_.network, seam_.random, seam_.disk},
-             &options_.shard, std::move(hooks));
+             &options_.shard, MakeHooks());
   host_.lifecycle().Start();
   options_.store.memory_lost = false;  // A store that is opened later is a new one.
   if (!host_.lifecycle().opening()) BeginToServe();

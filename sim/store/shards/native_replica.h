@@ -50,7 +50,13 @@ class ReplicaMaker {
 
 class NativeReplica final : public Replica {
  public:
-  NativeReplica(const ReplicaSeam& seam, ReplicaEvents* events) : seam_(seam), events_(events) {}
+  // With `host`, the replica is that of a whole node, which starts it and must also call the hooks
+  // of MakeHooks.
+  NativeReplica(const ReplicaSeam& seam, ReplicaEvents* events, ShardHost* host = nullptr)
+      : seam_(seam), events_(events), host_(host != nullptr ? *host : own_host_) {}
+
+  // Returns the hooks that report to ReplicaEvents and to the shadow.
+  ShardHost::Hooks MakeHooks();
 
   void Start(const ReplicaOptions& options) override;
   bool serves() const override { return serves_; }
@@ -89,7 +95,8 @@ class NativeReplica final : public Replica {
   // The wrappers that check the log and the engines against a model, or null if there is no model
   // (ReplicaSeam::shadow) or no open store. Owned by host_.
   const CheckedStores* checked_ = nullptr;
-  ShardHost host_;
+  ShardHost own_host_;
+  ShardHost& host_;
 };
 
 }  // namespace paxosstore::sim

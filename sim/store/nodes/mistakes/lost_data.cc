@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/store/nodes/mistakes/cases.h"
+#include "sim/store/nodes/node_replicas.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -134,8 +135,10 @@ bool InterruptFounding(Mistake& mistake) {
     mistake.desk().Act([&] {
       cluster.Crash(node);
       if (wants_loss &&
-          (node == mistake.victim() || std::ranges::none_of(members, has_met_another)))
+          (node == mistake.victim() || std::ranges::none_of(members, has_met_another))) {
+        cluster.replicas().BeforeReplacing(node, {});
         cluster.computer(node).RemoveTree(kDataDirectory);
+      }
     });
     if (random.Below(2) == 0) mistake.desk().Sleep(draw_pause());
     mistake.desk().Act([&] { cluster.Start(node); });

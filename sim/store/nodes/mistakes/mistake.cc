@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/numbers.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
@@ -62,6 +63,7 @@ std::vector<MachineFiles> Mistake::Reboot(
     std::vector<MachineFiles> after = before;
     edit(after);
     for (size_t i = 0; i < machines.size(); ++i) {
+      cluster().replicas().BeforeReplacing(machines[i], after[i].data);
       after[i].WriteTo(cluster().computer(machines[i]));
       // A machine that is to run another node also gets that node's certificate.
       const NodeId self = SelfInConfig(after[i].config);

@@ -4,6 +4,7 @@
 
 #include "sim/store/nodes/mistakes/cases.h"
 #include "sim/store/nodes/mistakes/machine_files.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/cluster_changes.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
@@ -19,6 +20,7 @@ struct SecondMachine {
 };
 
 void Boot(Mistake& mistake, const SecondMachine& machine) {
+  mistake.cluster().replicas().SetRole(machine.id, NodeReplicas::Role::kTwin);
   mistake.Reboot(machine.id, [&](MachineFiles& files) { files = machine.files; });
 }
 

@@ -5,12 +5,14 @@
 
 #include "sim/store/nodes/mistakes/cases.h"
 #include "sim/store/nodes/mistakes/machine_files.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
 namespace paxosstore::sim {
 namespace {
 
+using Role = NodeReplicas::Role;
 using EditOfFiles = std::function<void(std::vector<MachineFiles>&)>;
 
 // Starts `node` again and again, each time with another of its reads failing once. A check
@@ -45,6 +47,7 @@ void ExpectRefusedAtStart(Mistake& mistake, const std::vector<NodeId>& nodes,
   const std::vector<MachineFiles> own = mistake.Reboot(nodes, [&](auto& files) {
     edit(files);
     wrong = files;
+    for (const NodeId node : nodes) cluster.replicas().SetRole(node, Role::kStranger);
   });
   for (const NodeId node : nodes) {
     const std::string name = cluster.computer(node).name();
@@ -65,7 +68,10 @@ void ExpectRefusedAtStart(Mistake& mistake, const std::vector<NodeId>& nodes,
     if (mistake.HasLogged(node, " ready: "))
       mistake.Fail(kMistakeRefusedName, name + " serves after a read error");
   }
-  const std::vector<MachineFiles> left = mistake.Reboot(nodes, [&](auto& files) { files = own; });
+  const std::vector<MachineFiles> left = mistake.Reboot(nodes, [&](auto& files) {
+    files = own;
+    for (const NodeId node : nodes) cluster.replicas().SetRole(node, Role::kMember);
+  });
   for (size_t i = 0; i < nodes.size(); ++i) {
     if (const std::optional<std::string> path = FindChangedFile(wrong[i].data, left[i].data))
       mistake.Fail(kMistakeHarmlessName, "a node that refused to start has changed " + *path);
@@ -80,14 +86,21 @@ void ExpectRefusedAtStart(Mistake& mistake, const std::vector<NodeId>& nodes,
 // must say `cause`.
 void ExpectRefusedByPeers(Mistake& mistake, const std::function<void(MachineFiles&)>& edit,
                           const std::string& cause) {
-  const MachineFiles own = mistake.Reboot(mistake.victim(), edit);
+  NodeReplicas& replicas = mistake.cluster().replicas();
+  const MachineFiles own = mistake.Reboot(mistake.victim(), [&](MachineFiles& files) {
+    edit(files);
+    replicas.SetRole(mistake.victim(), Role::kStranger);
+  });
   mistake.ExpectLog(mistake.victim(), cause);
   mistake.WriteCounter();
   if (mistake.Probe(mistake.victim()))
     mistake.Fail(kMistakeRefusedName, "it serves data although it has logged \"" + cause + "\"");
   if (RunHealth(mistake.desk()).code == 0)
     mistake.Fail(kMistakeRefusedName, "`paxosctl health` exits with 0 although it is refused");
-  mistake.Reboot(mistake.victim(), [&](MachineFiles& files) { files = own; });
+  mistake.Reboot(mistake.victim(), [&](MachineFiles& files) {
+    files = own;
+    replicas.SetRole(mistake.victim(), Role::kMember);
+  });
   mistake.ExpectWhole();
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/key_space.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
@@ -167,7 +168,9 @@ void RecoverLostKeys(OperatorDesk& desk) {
     for (const NodeId node : members) cluster.KillProcess(node);
   });
   for (const NodeId node : members) {
-    for (uint32_t shard = 0; node != survivor && shard < cluster.world().shards; ++shard)
+    if (node == survivor) continue;
+    cluster.replicas().BeforeReplacing(node, {});
+    for (uint32_t shard = 0; shard < cluster.world().shards; ++shard)
       cluster.computer(node).RemoveTree(kDataDirectory + ("/shard-" + std::to_string(shard)));
   }
   for (const NodeId node : members) StartNode(desk, node);
@@ -243,6 +246,7 @@ void RecoverNewCluster(OperatorDesk& desk) {
   for (const NodeId node : members) {
     Computer& computer = cluster.computer(node);
     file.self = node;
+    cluster.replicas().SetRole(node, NodeReplicas::Role::kStranger);
     computer.RemoveTree(kDataDirectory);
     computer.WriteTree(kDataDirectory, RecoveredFolder(cluster, node, outcome.files, interrupted));
     computer.WriteTree(kConfigDirectory, {{kConfigFile, cluster.TextOf(file)}});

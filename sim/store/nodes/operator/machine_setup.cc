@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/restarts.h"
@@ -89,6 +90,7 @@ void ReplaceNodeMachine(OperatorDesk& desk, NodeId node) {
   Computer::Command command = DisableNode(cluster, node);
   desk.Act([&] { cluster.Crash(node); });
   desk.Act([&] {
+    cluster.replicas().BeforeReplacing(node, {});
     cluster.computer(node).RemoveTree(kDataDirectory);
     cluster.Start(node);  // The machine refuses connections, which spares paxosctl its timeouts.
   });

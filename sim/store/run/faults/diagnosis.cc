@@ -38,14 +38,14 @@ bool AreNoWorse(const LinkOptions& links, const LinkOptions& usual) {
 
 // Returns how long the node needs to write what has piled up during a fault of its disk. Each
 // commit group takes one sync, so this matters only if the groups are tiny.
-Duration TimeForBacklog(World& world, NodeId node) {
+Duration TimeForBacklog(ObservedCluster& cluster, NodeId node) {
   uint64_t bytes = 0;
-  for (const ShardId shard : world.shards()) {
-    if (const Shard* const replica = world.host(node, shard).shard())
+  for (const ShardId shard : cluster.shards()) {
+    if (const Shard* const replica = cluster.replica(node, shard).shard())
       bytes = std::max(bytes, replica->backlog_bytes());
   }
-  const auto groups = static_cast<int64_t>(bytes / world.options().store.group_bytes_max);
-  return GapBoundsOf(world.options()).timing.sync * groups;
+  const auto groups = static_cast<int64_t>(bytes / cluster.options().store.group_bytes_max);
+  return GapBoundsOf(cluster.options()).timing.sync * groups;
 }
 
 }  // namespace
@@ -53,14 +53,14 @@ Duration TimeForBacklog(World& world, NodeId node) {
 void Diagnosis::OnFault(const Fault& fault) {
   if (fault.kind == faults::kSlowDisk)
     slowest_sync_ = std::max(slowest_sync_, fault.least + fault.length);
-  const uint32_t concerned = Concerned(fault, world_->options().nodes);
-  for (const NodeId node : world_->nodes()) {
+  const uint32_t concerned = Concerned(fault, cluster_->options().nodes);
+  for (const NodeId node : cluster_->all_nodes()) {
     if ((concerned >> (node.value() - 1) & 1) != 0) OnFault(fault, node);
   }
 }
 
 void Diagnosis::OnFault(const Fault& fault, NodeId node) {
-  Health& health = world_->health();
+  Health& health = cluster_->health();
   // `begun_by` is the kind of fault that causes `node_fault`.
   const auto set = [&](NodeFault node_fault, bool is_faulty, FaultKind begun_by) {
     const uint64_t cause = static_cast<uint64_t>(begun_by) << 32 | fault.nodes;
@@ -84,7 +84,7 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
       return health.BeginFault(node, NodeFault::kCutOff, EndOf(node, NodeFault::kCutOff));
     case faults::kLinks:
     case faults::kBadLink:
-      return set(NodeFault::kBadLinks, !AreNoWorse(fault.links, world_->options().link), kind);
+      return set(NodeFault::kBadLinks, !AreNoWorse(fault.links, cluster_->options().link), kind);
     case faults::kSlowLink:
       return set(NodeFault::kBadLinks, fault.length != Duration(), kind);
     case faults::kBandwidth:
@@ -92,14 +92,14 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
       return set(NodeFault::kBadLinks, fault.amount != 0, kind);
     case faults::kDrift:
     case faults::kJumpWall:
-      return health.BeginFault(node, NodeFault::kWrongClock, world_->now());
+      return health.BeginFault(node, NodeFault::kWrongClock, cluster_->Now());
     case faults::kStallDisk:
-      return health.BeginFault(node, NodeFault::kSlowDisk, world_->now() + fault.length);
+      return health.BeginFault(node, NodeFault::kSlowDisk, cluster_->Now() + fault.length);
     case faults::kSlowDisk:
       return set(NodeFault::kSlowDisk,
                  fault.least + fault.length != Duration() || fault.amount != 0, kind);
     case faults::kFullDisk:
-      if (world_->options().disk.fills_within_bytes == 0) health.NoteFull(node, world_->now());
+      if (cluster_->options().disk.fills_within_bytes == 0) health.NoteFull(node, cluster_->Now());
       return set(NodeFault::kFullDisk, true, kind);
     case faults::kFreeDisk:
       return set(NodeFault::kFullDisk, false, faults::kFullDisk);
@@ -112,23 +112,23 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
 }
 
 void Diagnosis::OnHeal() {
-  for (const NodeId node : world_->nodes()) {
+  for (const NodeId node : cluster_->all_nodes()) {
     for (const NodeFault node_fault :
          {NodeFault::kCutOff, NodeFault::kBadLinks, NodeFault::kSlowDisk, NodeFault::kFullDisk}) {
-      world_->health().EndFault(node, node_fault, EndOf(node, node_fault));
+      cluster_->health().EndFault(node, node_fault, EndOf(node, node_fault));
     }
   }
 }
 
 Instant Diagnosis::EndOf(NodeId node, NodeFault node_fault) const {
   if (node_fault == NodeFault::kSlowDisk) {
-    Instant begun = world_->now();  // A slow sync may just have begun, or wait behind a backlog.
-    for (const ShardId shard : world_->shards())
-      begun = std::max(begun, world_->host(node, shard).disk().busy_until());
-    return begun + slowest_sync_ + TimeForBacklog(*world_, node);
+    Instant begun = cluster_->Now();  // A slow sync may just have begun, or wait behind a backlog.
+    for (const ShardId shard : cluster_->shards())
+      begun = std::max(begun, cluster_->replica(node, shard).disk().busy_until());
+    return begun + slowest_sync_ + TimeForBacklog(*cluster_, node);
   }
-  if (node_fault == NodeFault::kFullDisk) return world_->now() + TimeForBacklog(*world_, node);
-  return world_->network().ConnectedFrom(node);
+  if (node_fault == NodeFault::kFullDisk) return cluster_->Now() + TimeForBacklog(*cluster_, node);
+  return cluster_->ConnectedFrom(node);
 }
 
 }  // namespace paxosstore::sim

@@ -41,7 +41,7 @@ bool MayDamage(NodeTargets& targets, const Fault& fault) {
     cluster.Remark(fault.node, "is spared, because the cluster cannot do without its data now");
     return false;
   }
-  cluster.status().Disturb();
+  cluster.status().DisturbByFault();
   return true;
 }
 

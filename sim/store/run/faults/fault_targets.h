@@ -4,7 +4,6 @@
 
 #include "sim/store/nodes/mistakes/mistakes.h"
 #include "sim/store/nodes/operator/procedures.h"
-#include "sim/store/run/faults/diagnosis.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/shards/operator.h"
 #include "sim/store/shards/planned_stops.h"
@@ -18,7 +17,6 @@ struct FaultTargets {
 
 struct ShardTargets : FaultTargets {
   World& world;
-  Diagnosis diagnosis{&world};
   Operator changes{&world};
   PlannedStops stops{&world};
 };

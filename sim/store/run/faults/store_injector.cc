@@ -4,6 +4,8 @@
 #include <functional>
 #include <utility>
 
+#include "sim/store/nodes/node_replicas.h"
+#include "sim/store/run/faults/diagnosis.h"
 #include "sim/store/run/faults/fault_targets.h"
 #include "sim/store/run/faults/report_milestones.h"
 
@@ -24,14 +26,16 @@ void RegisterHandlers(auto& targets, auto FaultKindRow::*of_level) {
 }  // namespace
 
 StoreInjector::StoreInjector(World* world, FaultPlan plan)
-    : Injector(world, std::move(plan)), shards_(new ShardTargets{{*world, *this}, *world}) {
-  world->SetFaultsKnown();
+    : Injector(world, std::move(plan)),
+      shards_(new ShardTargets{{*world, *this}, *world}),
+      diagnosis_(new Diagnosis(world)) {
   RegisterHandlers(*shards_, &FaultKindRow::shards);
 }
 
 StoreInjector::StoreInjector(OperatorDesk* desk, Procedures* procedures, FaultPlan plan)
     : Injector(&desk->cluster(), std::move(plan)),
-      nodes_(new NodeTargets{{desk->cluster(), *this}, *desk, *procedures}) {
+      nodes_(new NodeTargets{{desk->cluster(), *this}, *desk, *procedures}),
+      diagnosis_(new Diagnosis(&desk->cluster().replicas())) {
   RegisterHandlers(*nodes_, &FaultKindRow::nodes);
 }
 
@@ -58,21 +62,21 @@ std::map<NodeId, bool> StoreInjector::DamageByNode() const {
 }
 
 void StoreInjector::OnApplied(const Fault& fault) {
-  if (shards_ != nullptr) return shards_->diagnosis.OnFault(fault);
-  if (Injects(fault.kind) && RowOfKind(fault.kind).nodes == nullptr)
-    nodes_->desk.cluster().status().Disturb();
+  diagnosis_->OnFault(fault);
+  if (nodes_ != nullptr && Injects(fault.kind) && RowOfKind(fault.kind).nodes == nullptr)
+    nodes_->desk.cluster().status().DisturbByFault();
 }
 
 void StoreInjector::EndFaults() {
   if (shards_ != nullptr) {
     shards_->stops.KillAll();
     shards_->world.HealAll();
-    shards_->diagnosis.OnHeal();
   } else {
     nodes_->simulation.HealAll();
     nodes_->desk.OnHealed();
     nodes_->mistakes.OnHealed();
   }
+  diagnosis_->OnHeal();
 }
 
 }  // namespace paxosstore::sim

@@ -17,6 +17,7 @@
 
 namespace paxosstore::sim {
 
+class Diagnosis;
 class OperatorDesk;
 class Procedures;
 
@@ -48,6 +49,7 @@ class StoreInjector final : public Injector {
   // Exactly one of these is set.
   const std::unique_ptr<ShardTargets> shards_;
   const std::unique_ptr<NodeTargets> nodes_;
+  const std::unique_ptr<Diagnosis> diagnosis_;
 };
 
 }  // namespace paxosstore::sim
