@@ -1,5 +1,5 @@
 """Checks that planted bugs and rare branches match their catalogues. The code refers to them only by the hash of their
-names (core/base/name_hash.h), so the compiler cannot check this."""
+names (paxsim/runtime/hash.h), so the compiler cannot check this."""
 
 import re
 

@@ -33,7 +33,7 @@ struct Evidence {
   std::vector<Bar> guilty;
   // The operation up to whose end no order explains the history, if the search has found it.
   std::optional<Bar> culprit = {};
-  // The answers that would have been legal for `culprit` (legal_answers.h).
+  // The answers that would have been legal for `culprit` (steps.h).
   std::string legal = {};
 };
 

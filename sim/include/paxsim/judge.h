@@ -103,7 +103,7 @@ class Judge {
 // holds only under the load and the faults that come with it, so shrinking has to keep those
 // (sim/lib/shrink/premises.h).
 
-// The first line of such a failure names the bound (latency_bound.h).
+// The first line of such a failure names the bound (performance.h).
 inline constexpr char kLatencyBoundName[] = "latency bound";
 // The first line of such a failure is the name of the condition that a client has found false.
 inline constexpr char kAlwaysName[] = "always";

@@ -223,7 +223,7 @@ class SimDiskFile {
   void ReportFromPlatter(Ranges ranges, RangeFn durable) const;
 
   // Randomly decides which parts of the unsynced operations in `*writeback` become durable at a
-  // crash or failed sync, and applies them. Defined in sim_disk_crash.cc.
+  // crash or failed sync, and applies them. Defined in sim_disk.cc.
   void ApplyByChance(Writeback* writeback, RandomStream& stream, Ratio torn_inside_sector,
                      PageFates* fates);
   void ApplyInOrder(Writeback* writeback, RandomStream& stream, PageFates* fates);

@@ -7,7 +7,7 @@
 // pages are written back: it may also end with any of the pages by which it grew. (Found with
 // `paxsim calibrate` on ext4.)
 //
-// The caller chooses the outcome: sim_disk_crash.cc draws one at random, and
+// The caller chooses the outcome: sim_disk.cc draws one at random, and
 // sim/store/oracles/probe/crash_image.cc enumerates them. sim_disk_remains.cc, which checks the
 // files of a real file system, shares only the rule for the size.
 #ifndef PAXSIM_SIM_DISK_WRITEBACK_H_
