@@ -18,13 +18,13 @@ int64_t StepsFor(uint64_t amount, uint64_t per_step) {
 }
 
 // Returns the largest value of each counter over all engines, except those of guests.
-EngineStats LargestEngine(World& world) {
+EngineStats LargestEngine(ObservedCluster& cluster) {
   EngineStats largest;
-  for (const NodeId node : world.nodes()) {
-    for (const ShardId shard : world.shards()) {
-      const ReplicaHost& host = world.host(node, shard);
-      if (host.shard() == nullptr) continue;
-      const EngineStats stats = host.engine().stats();
+  for (const NodeId node : cluster.all_nodes()) {
+    for (const ShardId shard : cluster.shards()) {
+      const ObservedReplica& replica = cluster.replica(node, shard);
+      if (replica.shard() == nullptr) continue;
+      const EngineStats stats = replica.engine().stats();
       largest.objects = std::max(largest.objects, stats.objects);
       largest.live_bytes = std::max(largest.live_bytes, stats.live_bytes + stats.unflushed_bytes);
     }
@@ -32,15 +32,16 @@ EngineStats LargestEngine(World& world) {
   return largest;
 }
 
-// Returns the size of the largest log, in bytes.
-uint64_t LargestLog(World& world) {
+// Returns the size of the largest log, in bytes. The logs of a whole node count as one.
+uint64_t LargestLog(ObservedCluster& cluster) {
   uint64_t largest = 0;
-  for (const NodeId node : world.nodes()) {
-    for (const ShardId shard : world.shards()) {
-      const DiskModel& disk = world.host(node, shard).disk();
+  for (const NodeId node : cluster.all_nodes()) {
+    for (const ShardId shard : cluster.shards()) {
+      const DiskModel& disk = cluster.replica(node, shard).disk();
       uint64_t bytes = 0;
       for (const std::string& file : disk.DurableNames()) {
-        if (storage::ParseSlotName(file).has_value()) bytes += disk.DurableSize(file).value_or(0);
+        if (storage::ParseSlotName(file.substr(file.rfind('/') + 1)).has_value())
+          bytes += disk.DurableSize(file).value_or(0);
       }
       largest = std::max(largest, bytes);
     }
@@ -56,12 +57,12 @@ Duration ExchangeTime(const WorldOptions& options) {
          longest(options.disk.sync_latency);
 }
 
-BackgroundTimes BackgroundTimesOf(World& world) {
-  const ShardOptions& shard = world.options().shard;
-  const uint64_t objects = world.oracles().ledger().objects().size();
-  const EngineStats engine = LargestEngine(world);
+BackgroundTimes BackgroundTimesOf(ObservedCluster& cluster) {
+  const ShardOptions& shard = cluster.options().shard;
+  const uint64_t objects = cluster.oracles().ledger().objects().size();
+  const EngineStats engine = LargestEngine(cluster);
   const auto collections = static_cast<int64_t>(engine.objects);
-  const Duration exchange = ExchangeTime(world.options());
+  const Duration exchange = ExchangeTime(cluster.options());
   // An internal limit may end a step after this many objects.
   const int64_t capped_steps = StepsFor(objects, shard.internal_limit_max);
   const Duration per_object = Seconds(1) / std::max(shard.inventory_rate, 1u) + exchange;
@@ -72,7 +73,7 @@ BackgroundTimes BackgroundTimesOf(World& world) {
       shard.anti_entropy_every * StepsFor(objects, shard.anti_entropy_objects);
   times.scrub_round = shard.anti_entropy_every *
                       (StepsFor(objects, shard.scrub_objects) +
-                       StepsFor(LargestLog(world), shard.CappedBytes(kScrubbedBytesPerStep)));
+                       StepsFor(LargestLog(cluster), shard.CappedBytes(kScrubbedBytesPerStep)));
   times.compare_round = shard.anti_entropy_every *
                         (capped_steps + collections + StepsFor(bytes, shard.compare_bytes));
   times.inventory = per_object * static_cast<int64_t>(objects);

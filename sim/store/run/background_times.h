@@ -4,7 +4,7 @@
 #define PAXOSSTORE_SIM_STORE_RUN_BACKGROUND_TIMES_H_
 
 #include "core/runtime/runtime.h"
-#include "sim/store/shards/world.h"
+#include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
 
@@ -34,7 +34,7 @@ struct BackgroundTimes {
   }
 };
 
-BackgroundTimes BackgroundTimesOf(World& world);
+BackgroundTimes BackgroundTimesOf(ObservedCluster& cluster);
 
 // Returns the longest time of one round trip between two nodes and one sync, without faults.
 Duration ExchangeTime(const WorldOptions& options);
