@@ -6,6 +6,7 @@ add_executable(fuzz_test
     lsm/block_fuzz.cc lsm/manifest_fuzz.cc lsm/record_fuzz.cc lsm/stored_block_fuzz.cc lsm/table_fuzz.cc
     main_delta/block_fuzz.cc main_delta/group_fuzz.cc main_delta/log_record_fuzz.cc main_delta/run_fuzz.cc
     net/resp_fuzz.cc net/tls_fuzz.cc net/wire_fuzz.cc)
+paxosstore_precompile(fuzz_test)
 target_link_libraries(fuzz_test PRIVATE core_elements core_model core_paxoslog core_replica net_asio_tls net_tls net_resp core_wire sim_probe
   storage_bitcask storage_entries storage_log storage_lsm storage_main_delta paxosstore::warnings)
 set_target_properties(fuzz_test PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")

@@ -1,6 +1,8 @@
 add_library(campaign_samples STATIC samples.cc)
+paxosstore_precompile(campaign_samples)
 target_link_libraries(campaign_samples PUBLIC paxsim_campaign_reports PRIVATE paxsim_shrink sim_store_subject paxosstore::warnings)
 add_executable(write_campaign_samples write_samples.cc)
+paxosstore_precompile(write_campaign_samples)
 target_link_libraries(write_campaign_samples PRIVATE campaign_samples paxosstore::warnings)
 add_dependencies(tests_reports write_campaign_samples)
 
