@@ -405,7 +405,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Sub("cluster", true, [&](const Io& sub) { BindCluster(sub, &scenario->world); });
   sim::WorldOptions& world = scenario->world;
   settings::BindShard(io, {.shards = world.shards, .simulated = true},
-                      {&world.shard, &world.store, &world.engines});
+                      {&*world.shard, &world.store, &world.engines});
   io.Sub("storage_limits", true, [&](const Io& sub) { BindStorageLimits(sub, &world); });
   io.Sub("network", true, [&](const Io& sub) { BindLinks(sub, &scenario->world.link); });
   io.Sub("disk", true, [&](const Io& sub) { BindDisk(sub, &scenario->world); });

@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
+
 namespace paxosstore::scenarios {
 namespace {
 
@@ -46,10 +48,10 @@ TEST(Loader, ReadsEveryPart) {
   )");
   EXPECT_EQ(scenario.world.nodes, 5u);
   EXPECT_EQ(scenario.world.shards, 2u);
-  EXPECT_EQ(scenario.world.shard.request_timeout, Seconds(1));
-  EXPECT_EQ(scenario.world.shard.request_window, 7u);
-  EXPECT_EQ(scenario.world.shard.resident_bytes_max, 3u << 20) << "of each shard";
-  EXPECT_EQ(scenario.world.shard.copy_bytes_per_second, 24u);
+  EXPECT_EQ(scenario.world.shard->request_timeout, Seconds(1));
+  EXPECT_EQ(scenario.world.shard->request_window, 7u);
+  EXPECT_EQ(scenario.world.shard->resident_bytes_max, 3u << 20) << "of each shard";
+  EXPECT_EQ(scenario.world.shard->copy_bytes_per_second, 24u);
   EXPECT_EQ(scenario.world.store.group_bytes_max, 64u);
   EXPECT_EQ(scenario.world.engines.otherwise, storage::EngineKind::kBitcask);
   ASSERT_EQ(scenario.world.engines.rules.size(), 1u) << "instead of the usual ones";

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/replica/requests/change_watch.h"
 #include "core/replica/requests/requests.h"
 #include "sim/store/oracles/fault_free.h"
@@ -18,12 +20,12 @@ constexpr Duration kLongTimeoutMax = Seconds(6);
 // notice finishes the entry by itself after `settle_after`. A node without a replica asks again
 // after ChangeWatch::kMost. Its read may be behind other requests.
 Duration WakeBound(const WorldOptions& options) {
-  return options.shard.settle_after * 2 + ChangeWatch::kMost + LongestRoundTrip(options) * 64;
+  return options.shard->settle_after * 2 + ChangeWatch::kMost + LongestRoundTrip(options) * 64;
 }
 
 // Returns how long a waiter may take to wake up after its node has reached a majority again.
 Duration WakeBoundAfterFault(const WorldOptions& options) {
-  const Duration slower_resends = (options.shard.resend_after - ShardOptions().resend_after) * 16;
+  const Duration slower_resends = (options.shard->resend_after - ShardOptions().resend_after) * 16;
   return std::max(WakeBound(options), Seconds(2) + std::max(slower_resends, Duration()) +
                                           LongestRoundTrip(options) * 64);
 }
@@ -143,7 +145,7 @@ std::optional<Duration> CancelledWait::IsolationBound() const {
   if (std::ranges::any_of(groups, [](const auto& group) { return group.size() == 1; })) {
     return std::nullopt;
   }
-  const ShardOptions& shard = world.options().shard;
+  const ShardOptions& shard = *world.options().shard;
   Duration notices = shard.heartbeat_every * (shard.silent_heartbeats_max + 1);
   if (groups.size() > 1 || std::ranges::count(groups[0], target_.node) == 0) {
     notices = std::max(notices, shard.request_timeout * 2 + ChangeWatch::kMost);

@@ -9,6 +9,7 @@
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/model/command_table.h"
+#include "core/replica/context/shard_options.h"
 #include "core/replica/requests/evaluator.h"
 #include "sim/store/clients/cancelled_wait.h"
 #include "sim/store/clients/shard_client.h"
@@ -268,7 +269,7 @@ void ShardCall::Arrive(uint32_t attempt, bool is_duplicate) {
   // A node that cannot tell whether its pop has taken an element tries again, even after the time
   // of the command, because the element would otherwise be lost.
   if (MayWait(request) && MayWrite(request))
-    extra = extra + world_.options().shard.request_timeout * kLatePopsMax;
+    extra = extra + world_.options().shard->request_timeout * kLatePopsMax;
   if (MayWait(request) && terms.kind != OperationKind::kPlain) {
     wait_ = std::make_unique<CancelledWait>(
         client_, CancelledWait::Target{terms.number, terms.handle, At(attempt).node, request.waiter,

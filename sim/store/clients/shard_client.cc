@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "core/model/command_table.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/clients/client_pool.h"
 #include "sim/store/oracles/fault_free.h"
 
@@ -343,7 +344,7 @@ void ReadAllKeys(World* world, const WorkloadSpec& spec) {
         });
     // These reads also complete the history of a run that RunSettings::until would stop now.
     world->Simulation::RunUntil([&] { return result->has_value(); },
-                                world->options().shard.request_timeout);
+                                world->options().shard->request_timeout);
     if (!result->has_value() || (*result)->outcome != Outcome::kOk) return;
     history.EndOk(handle, std::move((*result)->replies), (*result)->version, world->now());
   }

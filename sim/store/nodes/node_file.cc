@@ -73,7 +73,7 @@ std::string ConfigText(const NodeFile& file, WorldOptions world, const NodeOptio
   }
   WriteServerSettings(options.server, file.self, config.mutable_resp());
   settings::BindShard(settings::FieldWriter(&config), {.shards = world.shards, .simulated = true},
-                      {&world.shard, &world.store, &world.engines});
+                      {&*world.shard, &world.store, &world.engines});
   return WithTlsSettings(settings::WriteLines(config), options);
 }
 

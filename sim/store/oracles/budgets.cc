@@ -75,8 +75,8 @@ class BacklogLimit final : public Oracle {
            ", although it kept " + std::to_string(waiting) + " proposals that had timed out");
     }
     // Buggify may time a request out early, while the other requests of its proposal still wait.
-    const bool timed_out =
-        result.reason.starts_with("timed out") && Now() >= call.at + options_.shard.request_timeout;
+    const bool timed_out = result.reason.starts_with("timed out") &&
+                           Now() >= call.at + options_.shard->request_timeout;
     if (result.outcome == Outcome::kUnknown && timed_out)
       timed_out_[*call.replica].insert(call.object);
   }
@@ -104,7 +104,7 @@ class BacklogLimit final : public Oracle {
   };
 
   const WorldOptions& options_ = cluster().options();
-  const uint64_t bytes_max_ = options_.shard.backlog_bytes_max;
+  const uint64_t bytes_max_ = options_.shard->backlog_bytes_max;
   PerReplica<Stall> stalls_;
   PerReplica<std::set<std::string>> timed_out_;  // the objects whose proposal has timed out
   // For each open write, by ticket, the number of proposals that had timed out before it.
@@ -140,7 +140,7 @@ class StorageUse final : public Oracle {
     const std::string& object = track.name;
     const bool is_nearly_full = options_.disk.free_bytes < options_.store.free_bytes_min * 2;
     const bool limits_engine = value.elements != Value::Elements::kNone &&
-                               options_.shard.backlog_bytes_max < ShardOptions().backlog_bytes_max;
+                               options_.shard->backlog_bytes_max < ShardOptions().backlog_bytes_max;
     if ((!is_nearly_full && !limits_engine) || value.skips() || options_.initial_members > 0)
       return;
     if (!WasNeverDisturbed(cluster())) return;
@@ -162,7 +162,7 @@ class StorageUse final : public Oracle {
 
   void CheckEngine(NodeId node, const std::string& object) {
     const uint64_t unflushed = cluster().replica(node, object).engine().stats().unflushed_bytes;
-    const uint64_t limit = options_.shard.backlog_bytes_max;
+    const uint64_t limit = options_.shard->backlog_bytes_max;
     if (unflushed <= limit * kUnflushedFactor + std::max(kUnflushedSlackBytes, largest_entry_))
       return;
     Fail("the engines of n" + ToString(node) + " keep " + std::to_string(unflushed) +

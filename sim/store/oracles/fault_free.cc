@@ -12,7 +12,7 @@ bool IsFaultFreeSince(ObservedCluster& cluster, Instant since) {
   const WorldOptions& options = cluster.options();
   if (options.link.loss.numerator != 0) return false;
   const Instant from = since -
-                       std::max(options.shard.resend_after * 16, options.shard.heartbeat_every) -
+                       std::max(options.shard->resend_after * 16, options.shard->heartbeat_every) -
                        LongestRoundTrip(options);
   // The nodes of a new cluster need some round trips to meet.
   if (since < Instant() + kBootstrapTime + LongestRoundTrip(options) * 16) return false;

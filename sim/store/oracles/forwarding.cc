@@ -149,7 +149,7 @@ class ForwardingRules final : public Oracle {
   void CheckWasSilent(const Hop& hop, const Message& message, const Attempt& first) {
     const WorldOptions& options = cluster().options();
     const Instant now = Now();
-    if (now - first.at >= std::min(kWriteTimeMin, options.shard.request_timeout / 8)) return;
+    if (now - first.at >= std::min(kWriteTimeMin, options.shard->request_timeout / 8)) return;
     const Duration silence_min = std::max(Milliseconds(1), options.link.latency.base * 2) * 3 / 4;
     const Instant heard_at = nodes_[hop.from].heard_at[{hop.shard, first.to}];
     if (heard_at == Instant() || now - heard_at >= silence_min) return;
@@ -164,7 +164,7 @@ class ForwardingRules final : public Oracle {
     std::erase_if(node.unanswered, [&](const auto& one) {
       const Attempt& attempt = one.second;
       const Duration waited = Now() - attempt.at;
-      if (waited <= cluster().options().shard.request_timeout / 2) return false;
+      if (waited <= cluster().options().shard->request_timeout / 2) return false;
       const NodeFault node_fault = cluster().health().Among({id}, attempt.at);
       if (node_fault == NodeFault::kNone || node_fault == NodeFault::kBadLinks) {
         Fail("n" + ToString(id) + " has waited for n" + ToString(attempt.to) + " for " +
@@ -189,7 +189,7 @@ class ForwardingRules final : public Oracle {
     if (now - avoidance.interval_from < kTrialInterval) return;
     avoidance.interval_from = now;
     if (!IsUndisturbedSince(cluster(),
-                            avoidance.since - cluster().options().shard.request_timeout)) {
+                            avoidance.since - cluster().options().shard->request_timeout)) {
       avoidance = fresh;
     } else if (++avoidance.intervals == kIntervalsMax) {
       Fail("n" + ToString(hop.from) + " has avoided the preferred replica n" + ToString(preferred) +

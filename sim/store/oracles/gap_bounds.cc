@@ -20,7 +20,7 @@ Duration LongestSample(const LatencyModel& model) {
 }  // namespace
 
 GapBounds BoundsOf(const Timing& timing) {
-  const ShardOptions& settings = timing.settings;
+  const ShardOptions& settings = *timing.settings;
   // The interval at which a message is sent again doubles four times.
   const Duration resend_max = settings.resend_after * 16;
   // The backoff doubles five times, and proposers may collide several times more after that.
@@ -70,8 +70,10 @@ GapBounds GapBoundsOf(const WorldOptions& options) {
 // A node's clock may run at up to twice or half the true rate; a request that waits for a stalled
 // disk still ends by its timer.
 Duration RequestBoundOf(const WorldOptions& options) {
-  return options.shard.request_timeout * 2 + Seconds(1);
+  return options.shard->request_timeout * 2 + Seconds(1);
 }
+
+bool HasSmallBacklog(const ShardOptions& settings) { return settings.backlog_bytes_max < 4 << 20; }
 
 bool AsksForNextPiece(const Message& message) {
   const auto* const query = std::get_if<ForwardQuery>(&message.body);

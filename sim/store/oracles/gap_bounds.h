@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "core/replica/context/shard_options.h"
+#include "core/replica/context/boxed_options.h"
 #include "core/replica/shard.h"
 #include "core/runtime/runtime.h"
 #include "sim/store/shards/world_options.h"
@@ -16,7 +16,7 @@ namespace paxosstore::sim {
 struct Timing {
   Duration round_trip = {};  // The longest round trip between any two nodes.
   Duration sync = {};        // The longest time that a disk sync takes.
-  ShardOptions settings = {};
+  BoxedShardOptions settings = {};
   bool loses_messages = false;
 };
 
@@ -46,9 +46,7 @@ Duration RequestBoundOf(const WorldOptions& options);
 
 // Returns true if a replica may ignore messages because too much data waits for its disk. Simulated
 // clients write far less than 4 MiB in the time of a sync.
-inline bool HasSmallBacklog(const ShardOptions& settings) {
-  return settings.backlog_bytes_max < 4 << 20;
-}
+bool HasSmallBacklog(const ShardOptions& settings);
 
 // Returns true if `message` asks for a further piece of a large answer to a forwarded request,
 // which shows that the transfer makes progress.

@@ -138,14 +138,14 @@ void Waits::Drop(uint64_t ticket) {
 }
 
 void Waits::OnSend(NodeId from, const Message& message, Instant now) {
-  const Duration resend = timing_.settings.resend_after;
+  const Duration resend = timing_.settings->resend_after;
   if (const auto* paxos = std::get_if<PaxosMessage>(&message.body)) {
     OnPaxos(from, *paxos, now);
   } else if (const auto* copy = std::get_if<ElementsQuery>(&message.body)) {
     // The copy of an object may pause for `resend` before and after each piece.
     Exempt(objects_[copy->object], now - resend, now + resend);
     if (!copy->after.empty()) last_piece_at_ = now;
-    if (HasSmallBacklog(timing_.settings)) AllowResend(objects_[copy->object], now);
+    if (HasSmallBacklog(*timing_.settings)) AllowResend(objects_[copy->object], now);
   } else if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
     OnForward(from, *query, now);
     if (AsksForNextPiece(message)) last_piece_at_ = now;
@@ -156,7 +156,7 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
 }
 
 void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
-  const ShardOptions& settings = timing_.settings;
+  const ShardOptions& settings = *timing_.settings;
   Activity& object = objects_[message.object];
   // The other replicas pause for a claim. If the claim fails, its sender also waits for twice that
   // pause.
@@ -190,9 +190,9 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
 
 // A large value that was sent before, however long ago, is sent again only after a time-out.
 void Waits::OnValues(Activity& object, size_t bytes, Instant now) {
-  const bool is_large = bytes > timing_.settings.small_value_bytes_max;
-  if (is_large) Exempt(object, now - timing_.settings.resend_after * 4, now);
-  if (is_large || HasSmallBacklog(timing_.settings)) AllowResend(object, now);
+  const bool is_large = bytes > timing_.settings->small_value_bytes_max;
+  if (is_large) Exempt(object, now - timing_.settings->resend_after * 4, now);
+  if (is_large || HasSmallBacklog(*timing_.settings)) AllowResend(object, now);
 }
 
 void Waits::OnForward(NodeId from, const ForwardQuery& query, Instant now) {
@@ -212,7 +212,7 @@ void Waits::OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now)
   for (Wait* wait : object.open) {
     // A replica with a long backlog does not ask the others to leave the next entry to it.
     const bool may_be_own = node == wait->node || node == NodeId() || wait->summary.forwarded ||
-                            HasSmallBacklog(timing_.settings);
+                            HasSmallBacklog(*timing_.settings);
     wait->overtaken = may_be_own ? 0 : wait->overtaken + entries;
     if (wait->overtaken <= kOvertakenMax) Exempt(*wait, now, now);
   }
@@ -221,7 +221,7 @@ void Waits::OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now)
 // The resend interval doubles each time, so it is no longer than all earlier ones together plus the
 // first. A backoff may be one and a half times as long.
 void Waits::AllowResend(Activity& object, Instant now) {
-  const Duration first = timing_.settings.resend_after;
+  const Duration first = timing_.settings->resend_after;
   const Duration interval = std::min(now - object.opened_at + first * 2, first * 16);
   Exempt(object, now, now + interval * 2);
 }
@@ -476,7 +476,7 @@ bool NoGap::KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) c
   const std::vector<NodeId>& members = holders.group.nodes;
   if (holders.since != Instant() || members.size() == 1 || !holders.group.Has(node)) return false;
   const Timing& timing = bounds_.timing;
-  const Instant heard = now - timing.settings.heartbeat_every * 5 / 4 - timing.round_trip;
+  const Instant heard = now - timing.settings->heartbeat_every * 5 / 4 - timing.round_trip;
   size_t full = 0;
   for (const NodeId member : members) {
     if (health_->FullSince(member) <= heard) {
@@ -509,7 +509,7 @@ void Answers::Begin(const ServedCall& call, const Request& request) {
   Waits& waits = no_gap_->waits_;
   const bool may_be_turned_away =
       (!group.Has(node_) || holders.since != Instant()) && waits.open() > 0 &&
-      MayBeOverloaded(no_gap_->bounds_.timing.settings, waits.open(), /*objects=*/0);
+      MayBeOverloaded(*no_gap_->bounds_.timing.settings, waits.open(), /*objects=*/0);
   const Asked& asked = open_[call.ticket] = {
       .at = now,
       .writes = std::ranges::any_of(request.commands, &model::Command::MayWrite),
@@ -546,7 +546,7 @@ void Answers::End(const ServedCall& call, const Result& result, Instant now) {
   if (is_judged) CheckWait(asked, now);
   const WaitSummary wait = no_gap_->waits_.End(asked.ticket, now);
   const bool timed_out =
-      !done && now - asked.at >= no_gap_->bounds_.timing.settings.request_timeout / 2;
+      !done && now - asked.at >= no_gap_->bounds_.timing.settings->request_timeout / 2;
   if (timed_out) no_gap_->timed_out_at_ = now;
   if (is_judged && IsUndisturbed(asked)) {
     if (asked.lacks_room && !wait.forwarded && (done || timed_out)) {
@@ -574,7 +574,7 @@ void Answers::End(const ServedCall& call, const Result& result, Instant now) {
   // The first heartbeats come at doubling intervals.
   if (!stream.has_answered)
     stream.started = now + std::min(now - Instant(), no_gap_->bounds_.healthy_for) +
-                     no_gap_->bounds_.timing.settings.resend_after;
+                     no_gap_->bounds_.timing.settings->resend_after;
   stream.has_answered = true;
 }
 
@@ -594,7 +594,7 @@ void Answers::Check(const Stream& stream, Instant now) {
   if (now - since <= bounds.silence) return;
   // A forwarder cannot retry some writes at another replica, so it waits for half of the request
   // time-out. Such a write may have been lost in the fault that has just ended.
-  const Duration for_lost_write = bounds.timing.settings.request_timeout / 2 + bounds.silence / 4;
+  const Duration for_lost_write = bounds.timing.settings->request_timeout / 2 + bounds.silence / 4;
   if (!holders.group.Has(node_) && stream.silent_since < since &&
       now - stream.silent_since <= for_lost_write)
     return;
@@ -610,7 +610,7 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
   const Instant since = std::max(asked.at, no_gap_->OwesFrom(node_, shard_, asked.slot));
   // If an entry holds only a few requests, the requests ahead of this one may need several entries.
   const GapBounds& bounds = no_gap_->bounds_;
-  const ShardOptions& settings = bounds.timing.settings;
+  const ShardOptions& settings = *bounds.timing.settings;
   const size_t per_entry = std::clamp(settings.request_window / 2, 1u, settings.batch_commands_max);
   const auto entries_ahead = static_cast<int64_t>((no_gap_->waits_.open() - 1) / per_entry);
   const Duration bound = bounds.request + bounds.silence / 4 * entries_ahead;
@@ -633,7 +633,7 @@ bool Answers::MetChange(const Asked& asked) const {
 void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) {
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
   const GapBounds& bounds = no_gap_->bounds_;
-  const ShardOptions& settings = bounds.timing.settings;
+  const ShardOptions& settings = *bounds.timing.settings;
   const bool all_are_healthy = SettledFrom(no_gap_->AllFrom(holders), bounds) <= asked.at;
   // A node that forwards a request needs a time-out to skip a replica that has failed. After a
   // change of members, that replica may be a former member.
@@ -656,7 +656,7 @@ void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Re
                            Instant now) {
   if (result.outcome != Outcome::kRefused || result.for_good) return;
   const GapBounds& bounds = no_gap_->bounds_;
-  const ShardOptions& settings = bounds.timing.settings;
+  const ShardOptions& settings = *bounds.timing.settings;
   if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_.objects())) return;
   // Proposals that have timed out take room in the backlog, which matters only if that is small.
   const Instant owes_from = no_gap_->OwesFrom(node_, shard_, asked.slot);

@@ -178,7 +178,7 @@ void ObservedReplica::OnTick(bool paused) {
       (stats.objects_recovering > 0 || !generations().knows_all)) {
     cluster_.health().BeginFault(node_, NodeFault::kDamagedDisk, cluster_.Now() + kTickEvery);
   }
-  const uint64_t may_stay = uint64_t{cluster_.options().shard.resident_objects_max} + stats.queued;
+  const uint64_t may_stay = uint64_t{cluster_.options().shard->resident_objects_max} + stats.queued;
   if (stats.resident_objects <= may_stay) return;
   cluster_.resident_beyond_ =
       std::max(cluster_.resident_beyond_, stats.resident_objects - may_stay);

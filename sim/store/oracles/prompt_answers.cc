@@ -51,7 +51,7 @@ class PromptAnswers final : public Oracle {
     const std::vector<Early> early = std::exchange(nodes_[node].early[shard], {});
     // With low limits, a replica may drop a query that comes before its configuration, or hold back
     // a large answer. Rule 2 is not checked then.
-    const ShardOptions& settings = cluster().options().shard;
+    const ShardOptions& settings = *cluster().options().shard;
     if (early.empty() || settings.internal_limit_max != UINT32_MAX ||
         settings.small_value_bytes_max < ShardOptions().small_value_bytes_max ||
         !WasNeverDisturbed(cluster())) {

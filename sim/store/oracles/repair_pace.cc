@@ -142,7 +142,7 @@ class RepairPaceRules final : public Oracle {
     FailSend(hop, "runs anti-entropy ahead of its own inventory", message);
   }
 
-  const ShardOptions& settings_ = cluster().options().shard;
+  const ShardOptions& settings_ = *cluster().options().shard;
   std::map<std::pair<NodeId, ShardId>, Replica> replicas_;
 };
 STORE_ORACLE(

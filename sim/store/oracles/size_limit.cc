@@ -67,7 +67,7 @@ class SizeLimit final : public Oracle {
   }
 
  private:
-  const uint64_t bytes_max_ = cluster().options().shard.object_bytes_max;
+  const uint64_t bytes_max_ = cluster().options().shard->object_bytes_max;
   // Simulated clients never reach the default limit.
   const bool active_ = bytes_max_ < model::kObjectBytesMax;
   // The size in bytes of each chosen entry, by object.

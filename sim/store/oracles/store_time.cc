@@ -83,7 +83,7 @@ class StoreTime final : public Oracle {
     if (options_.initial_members != 0 || options_.link.loss.numerator != 0 ||
         !cluster().faults_are_known())
       return false;
-    const Duration settling = options_.shard.heartbeat_every * 2 + lag_max_;
+    const Duration settling = options_.shard->heartbeat_every * 2 + lag_max_;
     return std::ranges::all_of(cluster().all_nodes(), [&](NodeId node) {
       return cluster().Serves(node) &&
              cluster().health().HealthyFrom(node).value_or(Instant()) + settling <= Now();

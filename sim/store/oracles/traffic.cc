@@ -155,8 +155,8 @@ class Traffic final : public Oracle {
     if (OnlyTells(*asked, hop.to)) FailSend(hop, "answers an answer", reply);
   }
 
-  const uint64_t small_bytes_max_ = cluster().options().shard.small_value_bytes_max;
-  const uint64_t queued_bytes_max_ = cluster().options().shard.CappedBytes(kRepairQueueBytesMax);
+  const uint64_t small_bytes_max_ = cluster().options().shard->small_value_bytes_max;
+  const uint64_t queued_bytes_max_ = cluster().options().shard->CappedBytes(kRepairQueueBytesMax);
   uint64_t queued_back_ = 0;  // the bytes that were queued towards the sender at the last delivery
   // The number of delivered messages other than heartbeats, by Hop::Key. Never iterated.
   absl::flat_hash_map<uint64_t, uint64_t> heard_;
@@ -232,7 +232,7 @@ class LargeValues final : public Oracle {
       FailSend(hop, "repairs with a value that it has just sent", message);
   }
 
-  const ShardOptions& settings_ = cluster().options().shard;
+  const ShardOptions& settings_ = *cluster().options().shard;
   // Eviction sends the commit notice at once, and forgets which values were sent.
   const bool may_evict_ = settings_.resident_objects_max < ShardOptions().resident_objects_max ||
                           settings_.resident_bytes_max < ShardOptions().resident_bytes_max;

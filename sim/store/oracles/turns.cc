@@ -205,7 +205,7 @@ class TurnsRules final : public Oracle {
     Fail(std::string(object) + ": n" + ToString(node) + " " + what);
   }
 
-  const ShardOptions& settings_ = cluster().options().shard;
+  const ShardOptions& settings_ = *cluster().options().shard;
   std::map<std::string, Object, std::less<>> objects_;
   // The sequence number of each client's last write.
   std::map<ClientId, uint64_t> sequences_;

@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_format.h"
 #include "core/model/number.h"
+#include "core/replica/context/shard_stats.h"
 
 namespace paxosstore::sim::real {
 namespace {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/status_macros.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/runtime/console.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/real/final_reads.h"

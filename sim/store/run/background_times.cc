@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "core/replica/context/shard_options.h"
 #include "storage/log/format.h"
 
 namespace paxosstore::sim {
@@ -58,7 +59,7 @@ Duration ExchangeTime(const WorldOptions& options) {
 }
 
 BackgroundTimes BackgroundTimesOf(ObservedCluster& cluster) {
-  const ShardOptions& shard = cluster.options().shard;
+  const ShardOptions& shard = *cluster.options().shard;
   const uint64_t objects = cluster.oracles().ledger().objects().size();
   const EngineStats engine = LargestEngine(cluster);
   const auto collections = static_cast<int64_t>(engine.objects);

@@ -10,6 +10,8 @@
 #include "absl/cleanup/cleanup.h"
 #include "core/base/slots.h"
 #include "core/cluster/members_object.h"
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/idle.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/end_phases.h"
@@ -78,8 +80,8 @@ std::optional<std::string> FindWorkOf(ReplicaHost& host, const WorldOptions& opt
   if (host.shard() == nullptr) return "does not serve";
   const DiskModel::QuietReads quiet(&host.disk());
   const EntryStore& store = host.entries();
-  if (auto work = FindInCounters(host.shard()->stats(), options.shard)) return work;
-  if (options.shard.tombstone_lifetime <= kAwaitedLifetimeMax) {
+  if (auto work = FindInCounters(host.shard()->stats(), *options.shard)) return work;
+  if (options.shard->tombstone_lifetime <= kAwaitedLifetimeMax) {
     if (auto work = FindTombstone(store)) return work;
   }
   if (options.nodes == 1) return std::nullopt;  // A single replica runs no anti-entropy.
@@ -130,7 +132,7 @@ class DiskActivity {
 
 Duration IdleTimeMax(World& world) {
   const BackgroundTimes times = BackgroundTimesOf(world);
-  const bool collects = world.options().shard.tombstone_lifetime <= kAwaitedLifetimeMax;
+  const bool collects = world.options().shard->tombstone_lifetime <= kAwaitedLifetimeMax;
   return kIdleSlack + times.Convergence() + times.scrub_round * 2 +
          (collects ? times.collection : Duration());
 }
@@ -146,7 +148,7 @@ bool IsFitForEndPhases(World& world) {
 void RunIdlePhase(World& world) {
   const Duration allowed = IdleTimeMax(world);
   const Instant deadline = world.now() + allowed;
-  Idle idle(world.options().shard, world.now());
+  Idle idle(*world.options().shard, world.now());
   world.set_on_message(
       [&](const Hop& hop, const Message& message) { idle.OnSend(hop, message, world.now()); });
   const absl::Cleanup stop_listening = [&world] { world.set_on_message(nullptr); };

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
@@ -163,7 +164,7 @@ void NodeRun::AwaitClients() {
 
 void NodeRun::Start() {
   // With a short time-out, load alone can make the outcome of a request unknown.
-  const bool is_impatient = scenario_.world.shard.request_timeout < ShardOptions().request_timeout;
+  const bool is_impatient = scenario_.world.shard->request_timeout < ShardOptions().request_timeout;
   if (buggifies() || is_impatient) cluster_.status().DisturbByFault();
   if (buggifies()) cluster_.replicas().SetRareChoicesUntil(Health::kForEver);
   cluster_.Start(client_machine_.id());

@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/background_writer.h"
@@ -100,7 +102,7 @@ void RepairPhase::Run() {
   const BackgroundTimes times = BackgroundTimesOf(world_);
   const Duration after_inventory =
       Seconds(1) +
-      (times.inventory + times.copy) * 4 * int64_t{world_.options().shard.repair_slowdown_max};
+      (times.inventory + times.copy) * 4 * int64_t{world_.options().shard->repair_slowdown_max};
   Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
         [&] { return FindRecovering(); });
 }
@@ -116,7 +118,7 @@ void RepairPhase::WriteAll(const std::vector<Write>& writes) {
   const BackgroundWriter writer(&world_, writer_, Duration(), [&writes](uint64_t number) {
     return number < writes.size() ? writes[number] : Write();
   });
-  Await(kRepairSlack + world_.options().shard.request_timeout * 4,
+  Await(kRepairSlack + world_.options().shard->request_timeout * 4,
         [&] { return writer.finished() ? Problem() : "a healthy majority accepts no write"; });
 }
 
@@ -135,7 +137,7 @@ void RepairPhase::StartLoad() {
   load_.emplace(&world_, writer_, spec_.pause,
                 spec_.load == Load::kHotKey ? HotWrite : NewKeyWrite);
   if (spec_.load == Load::kHotKey) return;
-  if (spec_.damage == Damage::kMissedWrites && world_.options().shard.repair_slowdown_max > 1) {
+  if (spec_.damage == Damage::kMissedWrites && world_.options().shard->repair_slowdown_max > 1) {
     // Slow disks make the writes slower than usual, so that the replicas throttle their repair.
     for (const NodeId node : world_.nodes())
       injector_.Inject(
@@ -242,7 +244,7 @@ Duration RepairPhase::RepairTimeMax() {
   Duration rounds = times.anti_entropy_round;
   if (spec_.damage == Damage::kLogRot) rounds = rounds + times.scrub_round;
   if (spec_.damage == Damage::kWrongElement) rounds = rounds + times.compare_round;
-  const int64_t slowdown = world_.options().shard.repair_slowdown_max;
+  const int64_t slowdown = world_.options().shard->repair_slowdown_max;
   return kRepairSlack + rounds * 2 + (times.inventory + times.copy) * 4 * slowdown;
 }
 

@@ -3,6 +3,8 @@
 #include <memory>
 #include <utility>
 
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/clients/client_pool.h"
 #include "sim/store/oracles/budgets.h"
 #include "sim/store/oracles/convergence.h"
@@ -171,7 +173,7 @@ void ShardRun::CheckBudgets() {
   spent.shards = uint64_t{options.nodes} * world_.placement().shards();
   spent.nodes = options.nodes;
   spent.changes = MemberChanges();
-  spent.backoff = options.shard.backoff;
+  spent.backoff = options.shard->backoff;
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
   spent.messages = sent - (buggifies() ? messages_at_healing_.value_or(sent) : 0);

@@ -1,6 +1,7 @@
 // A swarm draws how requests are bundled (core/messages/bundle.h).
 #include <algorithm>
 
+#include "core/replica/context/shard_options.h"
 #include "core/wire/frame.h"
 #include "sim/store/run/swarm.h"
 #include "sim/store/run/swarm_focus.h"
@@ -19,7 +20,7 @@ void UseManyStrings(RandomStream& random, uint32_t objects, Scenario* scenario) 
   workload.sizes.value_bytes = std::min(workload.sizes.value_bytes, 256u);
   workload.use = {};
   // Tiny queues would refuse most of the requests, and tiny steps of repair would take too long.
-  ShardOptions& shard = scenario->world.shard;
+  ShardOptions& shard = *scenario->world.shard;
   const ShardOptions usual;
   shard.queue_total_max = usual.queue_total_max;
   shard.anti_entropy_objects = usual.anti_entropy_objects;
@@ -43,7 +44,7 @@ void DrawLossAmidBundles(Scenario* scenario) {
   SetShape(scenario, 3);
   scenario->buggify = Ratio{0, 100};
   WorldOptions& world = scenario->world;
-  world.shard = {.resend_after = Milliseconds(120)};
+  *world.shard = {.resend_after = Milliseconds(120)};
   world.link = {};
   world.disk.sync_latency = {Milliseconds(1), {}, {}, {}};
   scenario->workload.objects = 200;
@@ -77,8 +78,8 @@ void DrawBundles(RandomStream& random, Scenario* scenario) {
   }
   const uint64_t eighth = random.Below(8);
   const bool is_wide = scenario->workload.home_nodes > 0;
-  if (eighth < 2 && !is_wide) world.shard.bundle_items_max = 0;
-  if (eighth == 2) world.shard.bundle_items_max = static_cast<uint32_t>(1 + random.Below(4));
+  if (eighth < 2 && !is_wide) world.shard->bundle_items_max = 0;
+  if (eighth == 2) world.shard->bundle_items_max = static_cast<uint32_t>(1 + random.Below(4));
 }
 
 }  // namespace paxosstore::sim

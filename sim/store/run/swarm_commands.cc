@@ -4,6 +4,7 @@
 #include <string>
 
 #include "core/model/limits.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/run/swarm.h"
@@ -117,7 +118,7 @@ void DrawSizes(RandomStream& random, Scenario* scenario) {
     // Sorted sets get a rank index from about 32 members on, and sets pick by position above 128.
     sizes.elements = 24u << random.Below(4);
   } else if (kind == 2) {
-    scenario->world.shard.object_bytes_max = 4096;
+    scenario->world.shard->object_bytes_max = 4096;
     sizes.value_bytes = 4500;
   } else if (kind < 5) {
     sizes.value_bytes = 64u << random.Below(8);
@@ -129,7 +130,7 @@ void DrawSizes(RandomStream& random, Scenario* scenario) {
 void DrawCommands(RandomStream& random, Scenario* scenario) {
   DrawTypes(random, &scenario->workload);
   DrawSizes(random, scenario);
-  DrawMix(random, scenario->world.shard.object_bytes_max < model::kObjectBytesMax,
+  DrawMix(random, scenario->world.shard->object_bytes_max < model::kObjectBytesMax,
           &scenario->workload);
   scenario->workload.final_reads = true;
 }

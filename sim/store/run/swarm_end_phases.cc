@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/swarm.h"
 
@@ -23,7 +24,7 @@ bool SuitsNewKeys(const Scenario& scenario) {
 void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
   scenario->repair.load = RepairSpec::Load::kNewKeys;
   scenario->repair.pause = Milliseconds(16) / scenario->world.shards;
-  ShardOptions& shard = scenario->world.shard;
+  ShardOptions& shard = *scenario->world.shard;
   const RepairSpec::Damage damage = scenario->repair.damage;
   if (damage == RepairSpec::Damage::kLostDisk || damage == RepairSpec::Damage::kMemberChange) {
     shard.inventory_rate = 20;
@@ -44,8 +45,8 @@ void KeepOneKeyBusy(RandomStream& random, Scenario* scenario) {
   const bool is_in_order = link.jitter <= link.base;
   scenario->repair.pause = is_slow && is_in_order ? Duration() : Milliseconds(4) + link.jitter;
   if (random.Below(2) == 0) return;
-  scenario->world.shard.copy_piece_bytes = 16;
-  scenario->world.shard.copy_bytes_per_second = 16'000;
+  scenario->world.shard->copy_piece_bytes = 16;
+  scenario->world.shard->copy_bytes_per_second = 16'000;
 }
 
 void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
@@ -57,10 +58,10 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   const bool changes = world.initial_members > 0 && random.Below(3) == 0;
   scenario->repair.damage =
       changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
-  world.shard.repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
+  world.shard->repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
   // A scrubber that reads only a few bytes in each step would also need a much longer phase.
   if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
-    world.shard.internal_limit_max = ShardOptions().internal_limit_max;
+    world.shard->internal_limit_max = ShardOptions().internal_limit_max;
   if (world.nodes > kLoadedNodesMax) return;
   if (SuitsNewKeys(*scenario) && random.Below(4) != 0) {
     LetNewKeysOutrunRepair(random, scenario);
@@ -72,7 +73,7 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
 }  // namespace
 
 void DrawEndPhases(RandomStream& random, Scenario* scenario) {
-  ShardOptions& shard = scenario->world.shard;
+  ShardOptions& shard = *scenario->world.shard;
   // The reply to a digest or to a page of an inventory counts only until the next step begins.
   shard.anti_entropy_every = std::max(shard.anti_entropy_every, ExchangeTime(scenario->world) * 2);
   if (scenario->idle) return;  // The focus of the run has chosen its phases.

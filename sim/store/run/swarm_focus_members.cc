@@ -2,6 +2,7 @@
 // membership changes. See swarm_focus.h.
 #include <algorithm>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
@@ -34,13 +35,13 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
     scenario->world.link.latency = {Microseconds(160), Microseconds(80), {}, {}};
     scenario->world.link.reorder = {1, 50};
     scenario->world.disk.sync_latency.base = Microseconds(1280);
-    scenario->world.shard = {};
+    *scenario->world.shard = {};
     return;
   }
   if (kind < 3) {
     // The faults end early, and the nodes have many seconds to return to their usual routes.
     workload = {.clients = 6, .objects = 12, .think = Milliseconds(40), .sticky = {}};
-    scenario->world.shard.request_timeout = Seconds(1);
+    scenario->world.shard->request_timeout = Seconds(1);
     faults["crashes"] = faults["partitions"] = RateOf(300, 300);
     faults["crashes"].until = faults["partitions"].until = Milliseconds(900);
     scenario->event_budget = 0;
@@ -49,7 +50,7 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
   // The clients send each request only once, so a wrong "not done" is not hidden by a retry.
   workload.nameless = {random.Below(4), 3};
   workload.patient = true;
-  if (random.Below(2) == 0) scenario->world.shard.answer_piece_bytes = 16;
+  if (random.Below(2) == 0) scenario->world.shard->answer_piece_bytes = 16;
   for (FaultRate* rate :
        {&faults["crashes"], &faults["pauses"], &faults["partitions"], &faults["bad_links"],
         &faults["connection_resets"], &faults["bandwidth"], &faults["planned_stops"]}) {
@@ -59,7 +60,7 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
   // The queues of the narrow links hold more than can be sent in the time of a request.
   workload.sizes.value_bytes = std::max(workload.sizes.value_bytes, 4096u);
   workload.sizes.elements = Sizes().elements;
-  scenario->world.shard = {.request_timeout = Milliseconds(400)};
+  *scenario->world.shard = {.request_timeout = Milliseconds(400)};
 }
 
 // The links are so steady that the cost of a failover can be measured in round trips.
@@ -67,7 +68,7 @@ void DrawFailoverRun(RandomStream& random, Scenario* scenario) {
   constexpr uint32_t kNodes[] = {3, 5, 6, 6};
   SetShape(scenario, kNodes[random.Below(std::size(kNodes))]);
   WorldOptions& world = scenario->world;
-  world.shard = {};
+  *world.shard = {};
   world.store = {.segment_bytes = 64 << 10, .repair = true};
   world.link.latency = {random.Between(Microseconds(1400), Milliseconds(2)), {}, {}, {}};
   world.disk.sync_latency = {Microseconds(100), {}, {}, {}};
@@ -86,7 +87,7 @@ void DrawPlannedChangesRun(RandomStream& random, Scenario* scenario) {
     workload.use.pipelines = {1, 1};
   }
   workload.think = Milliseconds(2 << random.Below(3));
-  if (random.Below(2) == 0) scenario->world.shard = {};
+  if (random.Below(2) == 0) *scenario->world.shard = {};
   if (random.Below(3) == 0) scenario->faults["planned_stops"] = RateOf(1500, 50);
 }
 

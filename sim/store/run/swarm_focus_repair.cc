@@ -2,6 +2,7 @@
 // See swarm_focus.h.
 #include <algorithm>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
@@ -11,8 +12,8 @@ namespace paxosstore::sim {
 void DrawBusyRepairRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;
-  world.shard = {.heartbeat_every = Milliseconds(250),
-                 .anti_entropy_objects = 32u << random.Below(2)};
+  *world.shard = {.heartbeat_every = Milliseconds(250),
+                  .anti_entropy_objects = 32u << random.Below(2)};
   world.link.latency = LinkOptions().latency;
   world.disk.sync_latency = DiskOptions().sync_latency;
   scenario->workload = {.clients = 8,
@@ -44,9 +45,9 @@ void DrawBusyRepairRun(RandomStream& random, Scenario* scenario) {
 void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;
-  world.shard = {.heartbeat_every = Milliseconds(125),
-                 .anti_entropy_every = Milliseconds(125),
-                 .anti_entropy_objects = 2};
+  *world.shard = {.heartbeat_every = Milliseconds(125),
+                  .anti_entropy_every = Milliseconds(125),
+                  .anti_entropy_objects = 2};
   world.link.latency = LinkOptions().latency;
   world.disk.sync_latency = DiskOptions().sync_latency;
   scenario->workload = {.clients = 6,
@@ -68,7 +69,7 @@ void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario) {
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 6 : 3);
   WorldOptions& world = scenario->world;
-  ShardOptions& shard = world.shard = {.repair_slowdown_max = 1};
+  ShardOptions& shard = *world.shard = {.repair_slowdown_max = 1};
   scenario->workload = {.clients = 4, .objects = 30, .hot = {}};
   scenario->fault_time = Milliseconds(600);
   scenario->idle = true;
@@ -94,10 +95,10 @@ void DrawLostDiskRun(RandomStream& random, Scenario* scenario) {
 void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
   WorldOptions& world = scenario->world;
-  world.shard = {.anti_entropy_every = Milliseconds(250)};
-  world.shard.request_timeout = Milliseconds(250);
-  world.shard.inventory_rate = 4u << random.Below(3);
-  world.shard.resident_objects_max = 2;
+  *world.shard = {.anti_entropy_every = Milliseconds(250)};
+  world.shard->request_timeout = Milliseconds(250);
+  world.shard->inventory_rate = 4u << random.Below(3);
+  world.shard->resident_objects_max = 2;
   world.link.latency = LinkOptions().latency;
   world.disk.sync_latency = DiskOptions().sync_latency;
   scenario->workload = {.clients = 4,
@@ -132,11 +133,11 @@ void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario) {
 void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
   WorldOptions& world = scenario->world;
-  world.shard = {.kept_entries = static_cast<uint32_t>(random.Below(3)),
-                 .copy_piece_bytes = 64,
-                 .copies_max = 1u << random.Below(3),
-                 .copy_bytes_per_second = 1000u << random.Below(4),
-                 .internal_limit_max = 2};
+  *world.shard = {.kept_entries = static_cast<uint32_t>(random.Below(3)),
+                  .copy_piece_bytes = 64,
+                  .copies_max = 1u << random.Below(3),
+                  .copy_bytes_per_second = 1000u << random.Below(4),
+                  .internal_limit_max = 2};
   world.link.latency = LinkOptions().latency;
   WorkloadSpec& workload = scenario->workload;
   workload = {.clients = 2,
@@ -179,7 +180,7 @@ void DrawDamageRun(RandomStream& random, Scenario* scenario) {
     if (random.Below(3) == 0) *rate = RateOf(500, 400);
   }
   if (random.Below(2) == 0) return;
-  scenario->world.shard.tombstone_lifetime = Milliseconds(10);
+  scenario->world.shard->tombstone_lifetime = Milliseconds(10);
   workload.slots = 1;
 }
 

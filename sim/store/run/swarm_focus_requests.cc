@@ -3,6 +3,7 @@
 // values. See swarm_focus.h.
 #include <algorithm>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
@@ -14,7 +15,7 @@ void DrawWaitersRun(RandomStream& random, Scenario* scenario) {
   scenario->workload.clients += 4;
   scenario->workload.think = Milliseconds(50 << random.Below(4));
   scenario->workload.mix = {{"rpush", 2u << random.Below(2)}, {"blpop", 3}};
-  ShardOptions& shard = scenario->world.shard;
+  ShardOptions& shard = *scenario->world.shard;
   shard.queue_per_object_max = shard.queue_total_max = 100;
   shard.heartbeat_every = Milliseconds(125);
   if (random.Below(2) == 0) return;
@@ -28,7 +29,7 @@ void DrawWaitersRun(RandomStream& random, Scenario* scenario) {
 // in a store with many keys, so it does not make up for the lost messages.
 void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
-  scenario->world.shard = {.anti_entropy_every = Seconds(8)};
+  *scenario->world.shard = {.anti_entropy_every = Seconds(8)};
   scenario->world.link = {};
   scenario->world.disk.sync_latency = DiskOptions().sync_latency;
   WorkloadSpec& workload = scenario->workload;
@@ -64,7 +65,7 @@ void DrawReadersRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 5 : 3);
   LatencyModel& link = scenario->world.link.latency;
   link = {Microseconds(1280 << random.Below(2)), Microseconds(20 << random.Below(4)), {}, {}};
-  scenario->world.shard = {.backoff = Milliseconds(4 << random.Below(3))};
+  *scenario->world.shard = {.backoff = Milliseconds(4 << random.Below(3))};
   scenario->workload = {.clients = 5,
                         .objects = 1,
                         .tagged_of_ten = 0,
@@ -82,8 +83,8 @@ void DrawReadersRun(RandomStream& random, Scenario* scenario) {
 void DrawBacklogRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;
-  world.shard = {.request_timeout = Milliseconds(400),
-                 .backlog_bytes_max = 4096u << random.Below(3)};
+  *world.shard = {.request_timeout = Milliseconds(400),
+                  .backlog_bytes_max = 4096u << random.Below(3)};
   world.link.latency.base = std::min(world.link.latency.base, Milliseconds(2));
   world.disk.free_bytes = UINT64_MAX;
   WorkloadSpec& workload = scenario->workload;
@@ -108,10 +109,10 @@ void DrawBacklogRun(RandomStream& random, Scenario* scenario) {
 void DrawLargeValuesRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;
-  world.shard = {.backoff = Microseconds(250 << random.Below(5)),
-                 .anti_entropy_every = Milliseconds(60 << random.Below(2)),
-                 .small_value_bytes_max = 1024,
-                 .internal_limit_max = random.Below(2) == 0 ? 16 : UINT32_MAX};
+  *world.shard = {.backoff = Microseconds(250 << random.Below(5)),
+                  .anti_entropy_every = Milliseconds(60 << random.Below(2)),
+                  .small_value_bytes_max = 1024,
+                  .internal_limit_max = random.Below(2) == 0 ? 16 : UINT32_MAX};
   world.link.latency.base = std::min(world.link.latency.base, Milliseconds(5));
   world.store.segment_bytes = 256 << 10;
   WorkloadSpec& workload = scenario->workload;

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <type_traits>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/swarm.h"
 
 namespace paxosstore::sim {
@@ -50,7 +51,7 @@ void DrawTimeouts(SettingDraws& draw, WorldOptions* world) {
   const LatencyModel& link = world->link.latency;
   const Duration round_trip =
       (link.base + link.jitter + world->between_regions) * 2 + world->disk.sync_latency.base * 2;
-  ShardOptions* shard = &world->shard;
+  ShardOptions* shard = &*world->shard;
   draw.Scaled(&shard->request_timeout, std::max(Milliseconds(100), round_trip * 16), 4);
   draw.Scaled(&shard->resend_after, std::max(Milliseconds(4), round_trip), 4);
   draw.Scaled(&shard->backoff, Microseconds(250), 7);
@@ -81,7 +82,7 @@ void DrawElements(SettingDraws& draw, ShardOptions* shard) {
 // In a quarter of the seeds, keys are deleted often and their tombstones are removed soon.
 void DrawTombstones(RandomStream& random, Scenario* scenario) {
   if (random.Below(4) != 0) return;
-  scenario->world.shard.tombstone_lifetime = Milliseconds(int64_t{10} << random.Below(6));
+  scenario->world.shard->tombstone_lifetime = Milliseconds(int64_t{10} << random.Below(6));
   WorkloadSpec& workload = scenario->workload;
   workload.slots = static_cast<uint32_t>(1 + random.Below(3));
   std::erase_if(workload.mix, [](const CommandWeight& one) { return one.command == "del"; });
@@ -91,7 +92,7 @@ void DrawTombstones(RandomStream& random, Scenario* scenario) {
 }  // namespace
 
 void DrawSettings(RandomStream& random, Scenario* scenario) {
-  ShardOptions* shard = &scenario->world.shard;
+  ShardOptions* shard = &*scenario->world.shard;
   SettingDraws draw(&random);
   DrawRequestLimits(draw, shard);
   DrawTimeouts(draw, &scenario->world);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
@@ -60,7 +61,7 @@ void AddRecurringFaults(RandomStream& random, Scenario* scenario) {
 void FillMostDisks(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   const NodeId spared = DrawVictim(random, world);
-  world.shard.heartbeat_every = std::min(world.shard.heartbeat_every, Milliseconds(250));
+  world.shard->heartbeat_every = std::min(world.shard->heartbeat_every, Milliseconds(250));
   for (NodeId node(1); node.value() <= world.nodes; node = node.Next()) {
     if (node == spared) continue;
     scenario->events.push_back(
@@ -81,8 +82,8 @@ void DrawQuietRun(RandomStream& random, Scenario* scenario) {
 // the fewest round trips, whatever fault one node has.
 void DrawPacedRun(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
-  const bool unanimous_writes = world.shard.unanimous_writes;
-  world.shard = {.unanimous_writes = unanimous_writes};
+  const bool unanimous_writes = world.shard->unanimous_writes;
+  *world.shard = {.unanimous_writes = unanimous_writes};
   world.store.group_bytes_max = storage::StoreOptions().group_bytes_max;
   world.store.segment_bytes = std::max<uint64_t>(world.store.segment_bytes, 64 << 10);
   scenario->faults = {};  // A state transfer would compete with the clients.
@@ -114,7 +115,7 @@ void DrawContendedRun(RandomStream& random, Scenario* scenario) {
   // On fast links the event budget would be used up before any bound is reached.
   world.link.latency.base = std::max(world.link.latency.base, Microseconds(500));
   scenario->fault_time = std::min(scenario->fault_time, Seconds(2) + world.link.latency.base * 500);
-  world.shard.backoff = std::max(world.shard.backoff, world.disk.sync_latency.base);
+  world.shard->backoff = std::max(world.shard->backoff, world.disk.sync_latency.base);
   // Without jitter, only the random backoff can end a duel of proposers.
   if (random.Below(2) == 0) world.link.latency.jitter = world.disk.sync_latency.jitter = {};
   WorkloadSpec& workload = scenario->workload = {};

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/nodes/mistakes/mistakes.h"
 #include "sim/store/run/faults/store_faults.h"
@@ -21,7 +22,7 @@ void DrawNodeOptions(RandomStream& random, Scenario* scenario) {
   world.disk.bad_sectors = {};
   // Clients and the operator create hundreds of objects. The limits on the time of a recovery
   // assume that a round of anti-entropy over them takes seconds.
-  world.shard.anti_entropy_objects = ShardOptions().anti_entropy_objects;
+  world.shard->anti_entropy_objects = ShardOptions().anti_entropy_objects;
   if (world.nodes == 3 && random.Below(4) == 0) world.shards = 3;
   node.threads = static_cast<uint32_t>(1 + random.Below(world.shards + 1));
   node.host_names = random.Below(3) == 0;
@@ -72,8 +73,8 @@ void KeepPlannedOperations(Scenario* scenario) {
   scenario->faults["planned_stops"] = drawn["planned_stops"];
   scenario->faults["procedures"] = drawn["procedures"];
   scenario->buggify = Ratio{0, 100};
-  scenario->world.shard.request_timeout =
-      std::max(scenario->world.shard.request_timeout, ShardOptions().request_timeout);
+  scenario->world.shard->request_timeout =
+      std::max(scenario->world.shard->request_timeout, ShardOptions().request_timeout);
 }
 
 // Returns the name of a mistake that applies to the running cluster. Few clusters can do without a
@@ -120,8 +121,8 @@ void DrawSingleObjects(RandomStream& random, Scenario* scenario) {
   // The setting single_objects is turned off in two kinds of runs. A cluster cannot adopt it while
   // a node runs an older version, and all keys of a prefix may not fit into one object if the run
   // lowers the size limit of objects.
-  const bool is_possible =
-      world.old_data_format == 0 && world.shard.object_bytes_max >= ShardOptions().object_bytes_max;
+  const bool is_possible = world.old_data_format == 0 &&
+                           world.shard->object_bytes_max >= ShardOptions().object_bytes_max;
   bool& declares = scenario->node.server.single_objects;
   declares = is_possible && (declares || random.Below(6) == 0);
 }

@@ -6,6 +6,7 @@
 #include "core/base/status_macros.h"
 #include "core/elements/double_buffered_engine.h"
 #include "core/paxoslog/default_object.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
 
 namespace paxosstore::sim {
@@ -44,7 +45,7 @@ void NativeReplica::Start(const ReplicaOptions& options) {
   options_ = options;
   host_.Init(Route{seam_.self, seam_.shard, seam_.placement, seam_.zones},
              {seam_.clock, seam_.executor, seam_.network, seam_.random, seam_.disk},
-             &options_.shard, MakeHooks());
+             &*options_.shard, MakeHooks());
   host_.lifecycle().Start();
   options_.store.memory_lost = false;  // A store that is opened later is a new one.
   if (!host_.lifecycle().opening()) BeginToServe();

@@ -8,7 +8,6 @@
 #include <string>
 
 #include "core/cluster/placement.h"
-#include "core/replica/context/shard_stats.h"
 #include "core/runtime/runtime.h"
 #include "net/node/host/shard_host.h"
 #include "sim/store/shards/replica.h"

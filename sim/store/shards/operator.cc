@@ -6,6 +6,7 @@
 
 #include "core/base/status_macros.h"
 #include "core/cluster/members_object.h"
+#include "core/replica/context/shard_options.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -151,7 +152,7 @@ absl::Status Operator::Ask(const Order& order, ShardId shard, MemberChange chang
     // compete, it may stay a member, and so may other nodes that have drained theirs.
     if (has_competed_) {
       world_->health().BeginFault(change.member.id, NodeFault::kPaused,
-                                  world_->now() + world_->options().shard.request_timeout * 2,
+                                  world_->now() + world_->options().shard->request_timeout * 2,
                                   /*cause=*/1);
     }
     bool drained = false;

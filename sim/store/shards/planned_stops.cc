@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/forward/stop_notices.h"
+#include "core/replica/context/shard_options.h"
 #include "core/replica/requests/requests.h"
 #include "sim/store/oracles/fault_free.h"
 
@@ -15,7 +16,7 @@ constexpr Duration kPollStopEvery = Milliseconds(10);
 // Returns the longest time that a stop may take. The node's own requests end, then an answer that
 // nobody fetches is dropped, and then the node waits at most 16 resend periods to become quiet.
 Duration StopBound(const WorldOptions& options) {
-  return options.shard.request_timeout * 2 + options.shard.resend_after * 20 + Seconds(1);
+  return options.shard->request_timeout * 2 + options.shard->resend_after * 20 + Seconds(1);
 }
 
 }  // namespace
@@ -90,7 +91,7 @@ void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Resul
                          const Operation& operation) {
   if (result.outcome != Outcome::kUnknown) return;
   if (result.reason != kGivenAway && result.reason != kShuttingDown) return;
-  if (world.now() - arrived > world.options().shard.request_timeout / 2) return;
+  if (world.now() - arrived > world.options().shard->request_timeout / 2) return;
   if (!IsFaultFreeSince(world, arrived)) return;
   world.judge().Fail(kPlannedChangesName, "node " + ToString(node) +
                                               " does not know the outcome of a request of " +

@@ -14,9 +14,8 @@
 #include "absl/status/statusor.h"
 #include "core/messages/request.h"
 #include "core/paxoslog/entry_store.h"
+#include "core/replica/context/boxed_options.h"
 #include "core/replica/context/observer.h"
-#include "core/replica/context/shard_options.h"
-#include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
 #include "core/wire/frame.h"
 #include "storage/engines/engine_options.h"
@@ -43,7 +42,7 @@ class ReplicaEvents : public ShardObserver {
 };
 
 struct ReplicaOptions {
-  ShardOptions shard;
+  BoxedShardOptions shard;
   storage::StoreOptions store;
   storage::EngineOptions engines;
 };

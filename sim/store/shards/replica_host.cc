@@ -52,7 +52,7 @@ class ReplicaHost::Observer final : public ObservedReplica {
   void OnClosed() override {
     ObservedReplica::OnClosed();
     world_.Reach(node(), milestones::kClosesReplica);
-    AddSinceStart(process().stats(), &host_.ended_);
+    AddSinceStart(process().stats(), host_.ended_.get());
   }
 
  private:
@@ -63,7 +63,8 @@ class ReplicaHost::Observer final : public ObservedReplica {
 ReplicaHost::ReplicaHost(World* world, NodeId node, ShardId shard)
     : Host(world, node, "n" + ToString(node) + "/s" + ToString(shard)),
       world_(*world),
-      observed_(std::make_unique<Observer>(this)) {
+      observed_(std::make_unique<Observer>(this)),
+      ended_(std::make_unique<ShardStats>()) {
   disk_.set_on_durable([this](std::string_view file, uint64_t offset, std::string_view bytes) {
     observed_->OnDurableBytes(file, offset, bytes);
     simulation_->Reach(node_, milestones::kSyncs);
@@ -110,7 +111,7 @@ void ReplicaHost::StartProcess() {
   options.store.format_to_write = [this] { return data_format_; };
   options.store.raise_format = [this](uint32_t format) { return RaiseDataFormat(format); };
   if (native() != nullptr && speaks_upto() < kOldestProtocolVersion)
-    options.shard.bundle_items_max = 0;
+    options.shard->bundle_items_max = 0;
   process_->Start(options);
 }
 
@@ -176,7 +177,7 @@ void ReplicaHost::OnStopped(const absl::Status& status, bool refused) {
 }
 
 void ReplicaHost::StopProcess() {
-  if (process_ != nullptr) AddSinceStart(process_->stats(), &ended_);
+  if (process_ != nullptr) AddSinceStart(process_->stats(), ended_.get());
   process_.reset();
   observed_->OnProcessEnd();
   SettleStrayWrites();
@@ -204,7 +205,7 @@ Router* ReplicaHost::router() const {
 }
 
 ShardStats ReplicaHost::stats() const {
-  ShardStats sum = ended_;
+  ShardStats sum = *ended_;
   if (process_ != nullptr) AddSinceStart(process_->stats(), &sum);
   return sum;
 }

@@ -15,7 +15,6 @@
 #include <string_view>
 
 #include "core/elements/storage_engine.h"
-#include "core/replica/context/shard_stats.h"
 #include "core/replica/shard.h"
 #include "sim/store/library.h"
 #include "sim/store/oracles/observed_replica.h"
@@ -153,7 +152,7 @@ class ReplicaHost final : public Host {
   // shard then refuses to start.
   bool found_old_ = false;
   std::optional<OldMachine> old_machine_;
-  ShardStats ended_;
+  const std::unique_ptr<ShardStats> ended_;
   std::unique_ptr<Replica> process_;
 };
 

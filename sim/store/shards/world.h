@@ -17,7 +17,6 @@
 #include "absl/functional/any_invocable.h"
 #include "absl/functional/function_ref.h"
 #include "core/cluster/placement.h"
-#include "core/replica/context/shard_stats.h"
 #include "core/wire/message_bytes.h"
 #include "sim/store/library.h"
 #include "sim/store/model/history/history.h"

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "core/replica/context/shard_options.h"
+#include "core/replica/context/boxed_options.h"
 #include "core/replica/shard.h"
 #include "sim/store/library.h"
 #include "sim/store/shards/native_replica.h"
@@ -33,7 +33,7 @@ struct WorldOptions {
   // The extra one-way latency between two regions, or zero for a single region. If it is not zero,
   // nodes 4 to 6 of six form the second region. It requires zones (HasZones).
   Duration between_regions;
-  ShardOptions shard;
+  BoxedShardOptions shard;
   storage::StoreOptions store;
   storage::EngineOptions engines = SmallEngines();
   // The latency and loss of the link between each pair of nodes.

@@ -1,3 +1,4 @@
+add_compile_options(${PAXOSSTORE_BUILT_SOON})
 paxosstore_library(sim_store_mistakes
   SOURCES lost_data.cc machine_files.cc mistake.cc mistakes.cc second_processes.cc
     wrong_addresses.cc wrong_certificate.cc wrong_declarations.cc wrong_files.cc

@@ -1,6 +1,7 @@
 // Mistakes by which one node loses its data, or gets older data.
 #include <algorithm>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/mistakes/cases.h"
 #include "sim/store/nodes/node_replicas.h"
 
@@ -82,7 +83,7 @@ bool RestoreUndeclaredSnapshot(Mistake& mistake) {
   for (int i = 0; i < kWritesAfterSnapshot; ++i) {
     if (!mistake.WriteCounter()) return false;
   }
-  mistake.desk().Sleep(cluster.world().shard.heartbeat_every * 2);
+  mistake.desk().Sleep(cluster.world().shard->heartbeat_every * 2);
   // The node stays down until the others have finished the writes on which it has voted last.
   mistake.Kill(victim);
   mistake.desk().Sleep(Milliseconds(500));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
 namespace paxosstore::sim {
@@ -21,7 +22,7 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
   // A page of a backup has 256 objects of one shard.
   // With tiny queues or internal limits, writing and listing more keys than that would take
   // minutes.
-  const ShardOptions& shard = cluster.world().shard;
+  const ShardOptions& shard = *cluster.world().shard;
   const bool has_room = std::min(shard.queue_total_max, shard.queue_per_object_max) >= 256 &&
                         shard.internal_limit_max >= 256;
   const uint32_t count =

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
@@ -102,7 +103,7 @@ void FailAtKey(OperatorDesk& desk, const std::string& occasion,
 void KeySpace::AddUnusualKeys(OperatorDesk& desk) {
   // Where a run has lowered the size limit, no client can write two of these values at once.
   const std::string large(
-      std::min<uint64_t>(desk.cluster().world().shard.object_bytes_max, 4096) * 3 / 4, 'v');
+      std::min<uint64_t>(desk.cluster().world().shard->object_bytes_max, 4096) * 3 / 4, 'v');
   std::vector<CommandWords> commands = {
       {"MSET", "{op:large}y", "1", "{op:large}z", "2"},
       {"SET", "{op:large}a", large},

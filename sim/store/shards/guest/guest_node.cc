@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/paxos/group.h"
+#include "core/replica/context/shard_stats.h"
 #include "net/node/settings/shard_settings.h"
 #include "sim/store/shards/guest/rare_points.h"
 #include "sim/store/shards/guest/terms.h"
@@ -48,7 +49,7 @@ ReplicaOptions OptionsFrom(const guest::Begin& begin) {
   const settings::LocationTree nowhere;
   const settings::FieldReader reader(&begin, &nowhere, "", {}, &errors);
   settings::BindShard(reader, settings::Host{begin.shards(), true},
-                      {&options.shard, &options.store, &options.engines});
+                      {&*options.shard, &options.store, &options.engines});
   CHECK_MSG(errors.empty(), errors.Text());
   options.store.repair = begin.repair();
   options.store.memory_lost = begin.memory_lost();

@@ -7,6 +7,7 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "core/replica/context/shard_stats.h"
 #include "net/node/settings/shard_settings.h"
 #include "sim/store/shards/guest/rare_points.h"
 #include "sim/store/shards/guest/terms.h"
@@ -94,7 +95,7 @@ void GuestReplica::Start(const ReplicaOptions& options) {
   written.engines.lsm.memtable_bytes =
       std::max<uint64_t>(options.engines.lsm.memtable_bytes, 1 << 10);
   settings::BindShard(settings::FieldWriter(begin), settings::Host{begin->shards(), true},
-                      {&written.shard, &written.store, &written.engines});
+                      {&*written.shard, &written.store, &written.engines});
   begin->set_repair(options.store.repair);
   begin->set_memory_lost(options.store.memory_lost);
   begin->set_salt(options.store.salt);

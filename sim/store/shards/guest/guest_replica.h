@@ -8,7 +8,6 @@
 #include <string>
 
 #include "absl/container/flat_hash_map.h"
-#include "core/replica/context/shard_stats.h"
 #include "core/wire/message_bytes.h"
 #include "sim/store/shards/guest/guest.pb.h"
 #include "sim/store/shards/guest/guest_process.h"

@@ -7,6 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/model/command_table.h"
+#include "core/replica/context/shard_stats.h"
 #include "core/wire/frame.h"
 
 namespace paxosstore::sim {

@@ -1,6 +1,7 @@
 // What each kind of fault does to a world, when the injector carries it out.
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "tests/sim/store/world/scripted_world.h"

@@ -143,7 +143,7 @@ TEST_F(BackgroundWorkTest, OnlyPeriodicMessagesAtTheirRateLeaveAClusterQuiet) {
 
 TEST_F(BackgroundWorkTest, AStalledReplicaStopsAcceptingAtItsLimit) {
   PlayedCluster cluster({"budgets kept"},
-                        [](WorldOptions& o) { o.shard.backlog_bytes_max = 30'000; });
+                        [](WorldOptions& o) { o.shard->backlog_bytes_max = 30'000; });
   uint64_t entry = 0;
   const auto accept = [&](Instant stalled_until) {
     cluster[NodeId(1)].disk().StallUntil(stalled_until);
@@ -158,7 +158,7 @@ TEST_F(BackgroundWorkTest, AStalledReplicaStopsAcceptingAtItsLimit) {
 
 TEST_F(BackgroundWorkTest, WritesAreRefusedWhileTooManyProposalsHaveTimedOut) {
   PlayedCluster cluster({"budgets kept"},
-                        [](WorldOptions& o) { o.shard.backlog_bytes_max = 4096; });
+                        [](WorldOptions& o) { o.shard->backlog_bytes_max = 4096; });
   const auto write = [&](const std::string& key, Outcome outcome) {
     const Request request{
         key, {std::get<model::Command>(model::ParseCommand({"SET", key, "v"}))}, {}};

@@ -1,6 +1,7 @@
 // The oracles that watch how replicas evaluate commands, and the record that helps the checker.
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/request_log.h"
 #include "sim/store/oracles/transactions.h"
 #include "tests/sim/store/history/history_builder.h"
@@ -61,7 +62,7 @@ struct SizeLimitTest : testing::Test {
   }
 
   const Result too_large{Outcome::kRefused, {}, {}, "the key would hold more than 1000", true};
-  PlayedCluster cluster{{"size limit"}, [](WorldOptions& o) { o.shard.object_bytes_max = 1000; }};
+  PlayedCluster cluster{{"size limit"}, [](WorldOptions& o) { o.shard->object_bytes_max = 1000; }};
   Judge& judge = cluster.judge();
 };
 

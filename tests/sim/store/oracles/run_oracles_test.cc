@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "core/paxoslog/request_window.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/convergence.h"
 #include "tests/sim/store/history/history_builder.h"
 #include "tests/sim/store/oracles/played_cluster.h"
@@ -15,7 +16,7 @@ namespace {
 struct PlayedRequests : PlayedCluster {
   PlayedRequests()
       : PlayedCluster({"all requests end"},
-                      [](WorldOptions& o) { o.shard.request_timeout = Seconds(2); }) {}
+                      [](WorldOptions& o) { o.shard->request_timeout = Seconds(2); }) {}
   ServedCall Begin(Instant at, std::string object = {}) {
     return PlayedCluster::Begin({std::move(object), {}, {}}, at);
   }

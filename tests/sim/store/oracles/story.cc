@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "core/base/check.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/clients/client_pool.h"
 #include "tests/sim/store/world/scripted_world.h"
 
@@ -26,7 +27,7 @@ WorldOptions ThreeNodes(const WorkloadSpec& spec) {
   options.nodes = Story::kNodes;
   options.objects = ObjectNames(spec);
   options.store.segment_bytes = 64 << 10;
-  options.shard.anti_entropy_every = Milliseconds(200);
+  options.shard->anti_entropy_every = Milliseconds(200);
   return options;
 }
 
@@ -50,7 +51,7 @@ Story Story::Record(uint64_t seed, bool unanimous_writes) {
   Story story;
   const WorkloadSpec spec = Contending();
   WorldOptions options = ThreeNodes(spec);
-  options.shard.unanimous_writes = unanimous_writes;
+  options.shard->unanimous_writes = unanimous_writes;
   ScriptedWorld world(seed, options);
   {
     ClientPool clients(&world, spec);

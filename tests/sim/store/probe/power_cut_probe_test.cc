@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/clients/client_pool.h"
 #include "tests/nightly/nightly.h"
 #include "tests/sim/store/world/scripted_world.h"
@@ -83,7 +84,7 @@ TEST_P(LyingLedgers, AreFoundAtTheNextSync) {
   WorldOptions options;
   options.objects = ObjectNames(spec);
   options.store.segment_bytes = 64 << 10;
-  options.shard.unanimous_writes = false;  // in that schedule a sync comes before any message
+  options.shard->unanimous_writes = false;  // in that schedule a sync comes before any message
   ScriptedWorld world(1, options);
   PowerCutProbe probe(&world, {1, 8});
   ClientPool clients(&world, spec);

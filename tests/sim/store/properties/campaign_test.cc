@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/run.h"
 #include "tests/sim/store/properties/generators.h"
 
@@ -41,7 +42,7 @@ TEST(Generators, PlansHoldEveryKindOfFaultAndGrow) {
 // Liveness, where a store refuses everything.
 TEST(Liveness, RefusingEverythingIsNoProgress) {
   Scenario scenario = MakeScenario({}, {}, Milliseconds(300));
-  scenario.world.shard.queue_total_max = 0;
+  scenario.world.shard->queue_total_max = 0;
   const RunReport report = RunScenario(scenario, 1);
   ASSERT_TRUE(report.failure.has_value());
   EXPECT_EQ(report.failure->oracle, "progress after healing");
@@ -58,8 +59,8 @@ TEST(Liveness, RefusingSomeIsProgressAndLeavesNothingBehind) {
   crowd.think = Milliseconds(1);
   Scenario shard = MakeScenario({}, crowd, Milliseconds(300));
   Scenario object = shard;
-  shard.world.shard.queue_total_max = 1;
-  object.world.shard.queue_per_object_max = 1;
+  shard.world.shard->queue_total_max = 1;
+  object.world.shard->queue_per_object_max = 1;
   for (const Scenario& scenario : {shard, object}) {
     const RunReport report = RunScenario(scenario, 1);
     EXPECT_FALSE(report.failure.has_value()) << report.failure->what;

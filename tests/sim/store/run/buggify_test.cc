@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"
@@ -15,11 +16,11 @@ Scenario ShortRun(Ratio buggify) {
   scenario.buggify = buggify;
   scenario.world.store.segment_bytes = 32 << 10;
   scenario.world.store.syncs_in_flight_max = 2;
-  scenario.world.shard.anti_entropy_every = Milliseconds(100);
+  scenario.world.shard->anti_entropy_every = Milliseconds(100);
   scenario.faults["crashes"].every = Milliseconds(700);
   scenario.faults["partitions"].every = Milliseconds(500);
   scenario.workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 4;
-  scenario.world.shard.kept_entries = 2;
+  scenario.world.shard->kept_entries = 2;
   scenario.fault_time = Seconds(3);
   scenario.grace = Seconds(1);
   scenario.calm_time = Milliseconds(500);

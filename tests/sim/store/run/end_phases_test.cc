@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"
@@ -16,7 +17,7 @@ class EndPhases : public testing::Test {
  protected:
   EndPhases() {
     scenario_.world.store.repair = true;
-    scenario_.world.shard.repair_slowdown_max = 1;
+    scenario_.world.shard->repair_slowdown_max = 1;
     scenario_.workload.clients = 2;
     scenario_.workload.objects = 6;
     scenario_.workload.think = Milliseconds(50);
@@ -53,7 +54,7 @@ class EndPhases : public testing::Test {
   }
 
   Scenario scenario_;
-  ShardOptions& shard_ = scenario_.world.shard;
+  ShardOptions& shard_ = *scenario_.world.shard;
 };
 
 TEST_F(EndPhases, AnIdleClusterRemovesItsTombstones) {

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/trace/store_recorder.h"
 #include "tests/sim/store/history/history_builder.h"
 #include "tests/sim/store/world/scripted_world.h"
@@ -65,7 +66,7 @@ class RecordedWorld : public ScriptedWorld {
     WorldOptions options;
     options.store.segment_bytes = 64 << 10;
     options.objects = {"k"};
-    options.shard.unanimous_writes = false;  // the tests count on majorities
+    options.shard->unanimous_writes = false;  // the tests count on majorities
     return options;
   }
 

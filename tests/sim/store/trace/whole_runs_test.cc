@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/probe/crash_image.h"
 #include "sim/store/oracles/probe/image_recovery.h"
 #include "sim/store/run/run.h"
@@ -19,7 +20,7 @@ Scenario Harsh() {
   Scenario scenario;
   scenario.name = "harsh";
   scenario.world.store.segment_bytes = 32 << 10;
-  scenario.world.shard.resident_objects_max = 4;
+  scenario.world.shard->resident_objects_max = 4;
   scenario.faults["crashes"].every = Milliseconds(700);
   scenario.faults["pauses"].every = Seconds(1);
   scenario.faults["partitions"].every = Milliseconds(500);

@@ -1,5 +1,7 @@
 #include <string>
 
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 
@@ -8,7 +10,7 @@ namespace {
 
 WorldOptions WithSmallBacklog() {
   WorldOptions options = Cluster::Options(3, /*repair=*/false);
-  options.shard.backlog_bytes_max = 16 << 10;
+  options.shard->backlog_bytes_max = 16 << 10;
   return options;
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "tests/sim/store/history/history_builder.h"
 #include "tests/sim/store/world/scripted_world.h"
 
@@ -34,7 +35,7 @@ class Cluster : public ScriptedWorld {
     options.nodes = nodes;
     options.store.repair = repair;
     options.store.segment_bytes = 64 << 10;
-    options.shard.object_bytes_max = 32 << 10;
+    options.shard->object_bytes_max = 32 << 10;
     options.objects = {"k"};
     options.engines_differ = true;
     return options;

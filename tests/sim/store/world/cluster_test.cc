@@ -5,6 +5,9 @@
 #include <algorithm>
 #include <array>
 
+#include "core/replica/context/shard_options.h"
+#include "core/replica/context/shard_stats.h"
+
 namespace paxosstore::sim {
 namespace {
 
@@ -300,7 +303,7 @@ TEST(Cluster, TwoClocksThatDifferDecideNothing) {
 void ExpectSharedReads(uint32_t bundle_items_max) {
   constexpr int kKeys = 20, kMissed = 7;
   WorldOptions options = Cluster::Options(3, false);
-  options.shard.bundle_items_max = bundle_items_max;
+  options.shard->bundle_items_max = bundle_items_max;
   Cluster cluster(options, 1);
   const auto key = [](int i) { return "k" + std::to_string(i); };
   for (int i = 0; i < kKeys; ++i) ASSERT_EQ(cluster.Ask(n1, "INCR " + key(i)), "(integer) 1");

@@ -1,4 +1,5 @@
 // Requests for strings whose values are neither in the shard's memory nor in the page cache.
+#include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "tests/sim/store/world/cluster.h"
 
@@ -11,7 +12,7 @@ class ColdKeys : public testing::Test {
 
   static WorldOptions Options() {
     WorldOptions options = Cluster::Options(3, /*repair=*/false);
-    options.shard.resident_objects_max = 8;
+    options.shard->resident_objects_max = 8;
     options.disk.cache_misses = {1, 1};
     options.disk.read_delay = kReadTakes;
     return options;

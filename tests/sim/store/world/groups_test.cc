@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/cluster/members_object.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
@@ -111,8 +112,8 @@ class Split : public Cluster {
     WorldOptions options = Options(7, /*repair=*/true);
     options.initial_members = setup.initial_members;
     options.parts = 2;
-    options.shard.inventory_rate = setup.objects_a_second;
-    options.shard.anti_entropy_every = setup.anti_entropy_every;
+    options.shard->inventory_rate = setup.objects_a_second;
+    options.shard->anti_entropy_every = setup.anti_entropy_every;
     return options;
   }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/cluster/members_object.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/lib/machines/network_faults.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "tests/core/replica/planted_bug_cases.h"
@@ -58,8 +59,8 @@ class Growing : public Cluster {
   static WorldOptions With(Duration anti_entropy_every, bool unanimous_writes) {
     WorldOptions options = Options(6, /*repair=*/true);
     options.initial_members = 3;
-    options.shard.anti_entropy_every = anti_entropy_every;
-    options.shard.unanimous_writes = unanimous_writes;
+    options.shard->anti_entropy_every = anti_entropy_every;
+    options.shard->unanimous_writes = unanimous_writes;
     return options;
   }
 };
@@ -285,9 +286,10 @@ void Damage(DiskModel& disk, const std::string& text) {
 
 TEST(Members, AMachineThatWasReplacedWhileItRefilledFormsNoMajority) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
-  options.shard.inventory_rate = 1;
-  options.shard.silent_heartbeats_max = 20;  // Node 2 keeps accepting requests while it is cut off.
-  options.shard.anti_entropy_every = Milliseconds(50);
+  options.shard->inventory_rate = 1;
+  options.shard->silent_heartbeats_max =
+      20;  // Node 2 keeps accepting requests while it is cut off.
+  options.shard->anti_entropy_every = Milliseconds(50);
   Cluster cluster(options, 1);
   ReplicaHost& host = cluster.host(n1, ShardId());
   ASSERT_EQ(cluster.Ask(n2, "SET k old"), "OK");

@@ -72,7 +72,7 @@ class Moving : public Cluster {
     WorldOptions options = Options(7, /*repair=*/true);
     options.initial_members = 3;
     options.parts = 1;
-    options.shard.inventory_rate = objects_a_second;
+    options.shard->inventory_rate = objects_a_second;
     return options;
   }
 

@@ -1,12 +1,12 @@
 // What happens in the background, or where a disk is full, shows in no client's history: scripted
 // clusters ask for it. Each check passes, and fails with its planted bug.
-#include "core/base/planted_bug.h"
-
 #include <paxsim/buggify.h>
 
 #include <algorithm>
 #include <map>
 
+#include "core/base/planted_bug.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/lib/machines/network_faults.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "storage/entries/memory_file.h"
@@ -399,7 +399,7 @@ std::string AChangeRestsOnWhatIsHere(uint64_t seed) {
 // before may still be under way.
 std::string WhatWasPromisedIsPromisedAgain(uint64_t seed) {
   WorldOptions options = Cluster::Options(3, kRepair);
-  options.shard.unanimous_writes = false;  // n1 has to prepare
+  options.shard->unanimous_writes = false;  // n1 has to prepare
   Cluster cluster(options, seed);
   cluster.MayFail();  // The failure of an oracle makes the last RunUntil return false.
   EXPECT_EQ(cluster.Ask(n2, "SET k v"), "OK");

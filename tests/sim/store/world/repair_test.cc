@@ -1,4 +1,5 @@
 // How fast a node repairs, and when it says that it is done.
+#include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
@@ -13,8 +14,8 @@ enum class Cause : uint8_t { kLostDisk, kNewMember };
 Duration TimeOf(Cause cause, bool clients_suffer) {
   WorldOptions options = Cluster::Options(4, /*repair=*/true);
   options.initial_members = 3;
-  options.shard.inventory_rate = 500;
-  options.shard.anti_entropy_objects = 1;
+  options.shard->inventory_rate = 500;
+  options.shard->anti_entropy_objects = 1;
   Cluster cluster(options, 1);
   Operator changes(&cluster);
   for (int i = 0; i < 1000; ++i)
@@ -62,9 +63,9 @@ bool SaysItIsComplete(Cluster& cluster, NodeId node) {
 TEST(Repair, AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete) {
   for (const int hashes : {1, 40}) {
     WorldOptions options = Cluster::Options(3, /*repair=*/true);
-    options.shard.copies_max = 4;
-    options.shard.copy_piece_bytes = 64;
-    options.shard.copy_bytes_per_second = 200;
+    options.shard->copies_max = 4;
+    options.shard->copy_piece_bytes = 64;
+    options.shard->copy_bytes_per_second = 200;
     Cluster cluster(options, 1);
     for (int i = 0; i < 20 * hashes; ++i) {
       const std::string words = std::to_string(i % hashes) + " f" + std::to_string(i);
@@ -116,10 +117,10 @@ TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
 
 TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
-  options.shard.inventory_rate = 200;
-  options.shard.repair_slowdown_max = 1;  // without node 3 a new key takes twice as long
-  options.shard.anti_entropy_objects = 1;
-  options.shard.resident_objects_max = 20;
+  options.shard->inventory_rate = 200;
+  options.shard->repair_slowdown_max = 1;  // without node 3 a new key takes twice as long
+  options.shard->anti_entropy_objects = 1;
+  options.shard->resident_objects_max = 20;
   Cluster cluster(options, 1);
   for (int i = 0; i < 1000; ++i)
     ASSERT_EQ(cluster.Ask(n1, "SET old" + std::to_string(i) + " v"), "OK");
@@ -135,19 +136,19 @@ TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   const auto left = static_cast<int64_t>(host.replica().stats().objects_recovering);
   ASSERT_GT(left, 100);
   const auto is_complete = [&] { return SaysItIsComplete(cluster, n3); };
-  const Duration at_its_rate = Seconds(1) * left / options.shard.inventory_rate;
+  const Duration at_its_rate = Seconds(1) * left / options.shard->inventory_rate;
   EXPECT_FALSE(cluster.RunUntil(is_complete, at_its_rate / 2)) << "clients go first";
   EXPECT_LT(host.replica().stats().objects_recovering, left * 3 / 4);
   cluster.Restart(n3);
-  EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard.anti_entropy_every + at_its_rate * 2));
+  EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard->anti_entropy_every + at_its_rate * 2));
 }
 
 // As with the numbers of orders, each name is the last one of the lists.
 TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
-  options.shard.inventory_rate = 2000;
-  options.shard.anti_entropy_every = Milliseconds(50);
-  options.shard.anti_entropy_objects = 1;
+  options.shard->inventory_rate = 2000;
+  options.shard->anti_entropy_every = Milliseconds(50);
+  options.shard->anti_entropy_objects = 1;
   Cluster cluster(options, 3);
   int made = 100'000;
   const auto make_some = [&] {

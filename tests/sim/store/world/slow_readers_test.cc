@@ -44,9 +44,9 @@ class SlowReaders : public Cluster {
   static WorldOptions Roomy(Duration resend_after) {
     WorldOptions options = Options(3, /*repair=*/false);
     options.store.segment_bytes = 8 * kValueBytes;
-    options.shard.object_bytes_max = 2 * kValueBytes;
-    options.shard.request_timeout = Seconds(60);
-    options.shard.resend_after = resend_after;
+    options.shard->object_bytes_max = 2 * kValueBytes;
+    options.shard->request_timeout = Seconds(60);
+    options.shard->resend_after = resend_after;
     return options;
   }
 

@@ -7,6 +7,7 @@
 
 #include "core/cluster/members_object.h"
 #include "core/paxoslog/default_object.h"
+#include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/shards/disk_verbs.h"
 #include "sim/store/shards/operator.h"
@@ -51,8 +52,8 @@ class Collecting : public Cluster {
  private:
   static WorldOptions With(uint32_t nodes, Duration anti_entropy_every) {
     WorldOptions options = Options(nodes, /*repair=*/true);
-    options.shard.tombstone_lifetime = kLifetime;
-    options.shard.anti_entropy_every = anti_entropy_every;
+    options.shard->tombstone_lifetime = kLifetime;
+    options.shard->anti_entropy_every = anti_entropy_every;
     return options;
   }
 };
@@ -81,7 +82,7 @@ TEST(Tombstones, OfDeletedAndExpiredKeysLeaveOnlyTheDefaultObject) {
 TEST(ExpiryBacklog, IsLeftToEachPreferredReplicaUntilItStops) {
   constexpr uint64_t kKeys = 1500;
   WorldOptions options = Cluster::Options(3, /*repair=*/false);
-  options.shard.expire_objects = 20;
+  options.shard->expire_objects = 20;
   options.disk.sync_latency.base = Milliseconds(2);
   Cluster cluster(options, 1);
   cluster.RunFor(Milliseconds(200));
@@ -192,7 +193,7 @@ TEST(Tombstones, AreRemovedAlthoughARoundTakesLongerThanTheirLifetime) {
   for (const int64_t sync_ms : {2, 5, 10, 20, 40}) {
     SCOPED_TRACE(sync_ms);
     WorldOptions options = Cluster::Options(3, /*repair=*/true);
-    options.shard.tombstone_lifetime = Milliseconds(20);
+    options.shard->tombstone_lifetime = Milliseconds(20);
     options.disk.sync_latency.base = Milliseconds(sync_ms);
     options.store.group_bytes_max = 128;  // Each record needs its own sync.
     Cluster cluster(options, /*seed=*/sync_ms == 2 ? 4 : 5);
@@ -218,7 +219,7 @@ TEST(Tombstones, AreRemovedAlthoughARoundTakesLongerThanTheirLifetime) {
 TEST(Tombstones, InTheSlotOfTheConfigurationDoNotKeepMembersFromChanging) {
   WorldOptions options = Cluster::Options(4, /*repair=*/true);
   options.initial_members = 3;
-  options.shard.tombstone_lifetime = kLifetime;
+  options.shard->tombstone_lifetime = kLifetime;
   Cluster cluster(options, 1);
   const uint32_t slot = SlotOfObject(MembersObjectOf(cluster.placement(), ShardId()));
   std::string key;

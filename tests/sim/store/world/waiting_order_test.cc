@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "core/replica/context/shard_options.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 
@@ -29,7 +30,7 @@ class QueueWorkers : public Cluster {
       EXPECT_EQ(Ask(n1, "RPUSH k job"), "(integer) 1");
       const Instant pushed = now();
       EXPECT_TRUE(RunUntil([&] { return taken_ > before; }, Seconds(1)));
-      if (now() - pushed >= options().shard.resend_after) ++delayed;
+      if (now() - pushed >= options().shard->resend_after) ++delayed;
       RunFor(Milliseconds(10));
     }
     return delayed;

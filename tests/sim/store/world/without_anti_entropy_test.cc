@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "core/replica/context/shard_options.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 
@@ -16,11 +17,11 @@ WorldOptions SlowRepair() {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
   options.engines_differ = false;
   options.engines.lsm.memtable_bytes = 256;
-  options.shard = {.anti_entropy_every = Seconds(3600),
-                   .kept_entries = 0,
-                   .copy_piece_bytes = 64,
-                   .copy_bytes_per_second = 500,
-                   .internal_limit_max = 2};
+  *options.shard = {.anti_entropy_every = Seconds(3600),
+                    .kept_entries = 0,
+                    .copy_piece_bytes = 64,
+                    .copy_bytes_per_second = 500,
+                    .internal_limit_max = 2};
   return options;
 }
 
