@@ -1,6 +1,6 @@
 // The header of a simulated test. sim/README.md is the guide.
 //
-//   PAXSIM_TEST(Suite, Name, {.seeds = 200}) {  // The Options may be left out.
+//   PAXSIM_TEST(Suite, Name, {.seeds = 200, .thorough = true}) {  // These are the Options.
 //     ... describe nodes, clients, faults and oracles to `sim` ...
 //     sim.Run();
 //   }

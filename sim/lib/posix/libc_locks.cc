@@ -2,21 +2,19 @@
 //
 // A simulated process never changes the real object. Its locks are entries in a table, so a fiber
 // can block while it holds one, and a crash releases them all, even those in global variables.
-#include "sim/lib/posix/libc.h"
-
+#include <link.h>
 #include <paxsim/detail/guard.h>
 #include <pthread.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstring>
 #include <span>
 
 #include "sim/lib/posix/call.h"
 #include "sim/lib/posix/clocks.h"
-
-// The linker defines the bounds of the executable's code.
-extern "C" const char __executable_start[], etext[];
+#include "sim/lib/posix/libc.h"
 
 namespace paxsim::posix {
 namespace {
@@ -57,11 +55,24 @@ void AddHold(const Process& process, const void* lock, bool shared) {
                               shared};
 }
 
-// Lets other fibers run at a lock or an unlock that the code at `caller` has asked for. Shared
-// libraries are left out, because the allocator and the C++ runtime also take locks for the
-// simulator.
-void MaybePreemptAt(const void* caller) {
-  if (Caller() == nullptr || caller < __executable_start || caller >= etext) return;
+// Returns true if `code` lies in the shared library of an allocator or of the C++ runtime.
+bool IsInRuntime(void* code) {
+  const auto holds_code = [](dl_phdr_info* library, size_t, void* address) -> int {
+    constexpr const char* kRuntimes[] = {"malloc.so", "/libtcmalloc", "/libstdc++", "/libgcc_s",
+                                         "san.so"};
+    const uintptr_t offset = reinterpret_cast<uintptr_t>(address) - library->dlpi_addr;
+    const auto has_offset = [&](const auto& part) { return offset - part.p_vaddr < part.p_memsz; };
+    const auto is_in_name = [&](const char* text) { return std::strstr(library->dlpi_name, text); };
+    return std::any_of(library->dlpi_phdr, library->dlpi_phdr + library->dlpi_phnum, has_offset) &&
+           std::ranges::any_of(kRuntimes, is_in_name);
+  };
+  return dl_iterate_phdr(holds_code, code) != 0;
+}
+
+// Lets other fibers run at a lock or an unlock that the code at `caller` has asked for. The runtime
+// is left out, because it also takes locks for the simulator.
+void MaybePreemptAt(void* caller) {
+  if (Caller() == nullptr || !Caller()->simulation().thorough() || IsInRuntime(caller)) return;
   const int old_errno = errno;
   Caller()->MaybePreempt();
   errno = old_errno;
