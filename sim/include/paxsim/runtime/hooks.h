@@ -52,7 +52,7 @@ template <typename A, typename B>
 [[noreturn, gnu::cold, gnu::noinline]] void FailComparison(const char* file, int line,
                                                            const char* condition, const A& a,
                                                            const B& b) {
-  Fail(file, line, condition, Show(a), Show(b));
+  Fail(file, line, condition, internal_check::Show(a), internal_check::Show(b));
 }
 }  // namespace internal_check
 
