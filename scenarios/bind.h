@@ -4,7 +4,6 @@
 #define PAXOSSTORE_SCENARIOS_BIND_H_
 
 #include "net/node/settings/fields.h"
-#include "scenarios/failure_file.h"
 #include "sim/store/run/scenario.h"
 
 namespace paxosstore::scenarios {
@@ -25,10 +24,6 @@ void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario);
 // Reads the Lua program of `scenario` from its file in `folder`, unless the scenario contains it,
 // and reports its errors.
 void LoadLuaProgram(const FieldReader& in, const std::string& folder, sim::Scenario* scenario);
-
-// Binds a StoredFailure message, except for the name of its scenario.
-template <typename Io>
-void BindFailure(const Io& io, FailureFile* failing);
 
 // These bind the parts of a scenario. References to nodes and objects are resolved against the
 // parts that are already bound.

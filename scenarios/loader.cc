@@ -10,7 +10,6 @@
 #include "core/base/status_macros.h"
 #include "net/node/settings/text_file.h"
 #include "scenarios/bind.h"
-#include "scenarios/failure_file.h"
 #include "scenarios/scenario.pb.h"
 
 namespace paxosstore::scenarios {
@@ -26,7 +25,7 @@ std::vector<std::string> FilesIn(const fs::path& folder, std::error_code& error)
   std::vector<std::string> paths;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
     const std::string path = entry.path().string();
-    if (path.ends_with(kEnding) && !path.ends_with(kFailureEnding)) paths.push_back(path);
+    if (path.ends_with(kEnding)) paths.push_back(path);
   }
   return paths;
 }
@@ -44,14 +43,15 @@ std::vector<fs::path> SubfoldersOf(const fs::path& folder) {
 
 }  // namespace
 
-absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::string& file) {
+absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::string& file,
+                                            bool is_stored) {
   Scenario message;
   sim::Scenario scenario;
   scenario.name = fs::path(file).stem().string();
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& in) {
     BindScenario(in, &scenario);
     LoadLuaProgram(in, fs::path(file).parent_path().string(), &scenario);
-    RejectInertParts(in, scenario);
+    if (!is_stored) RejectInertParts(in, scenario);
   }));
   return scenario;
 }

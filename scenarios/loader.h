@@ -13,8 +13,10 @@ namespace paxosstore::scenarios {
 
 // Errors use `file`. The scenario's name is the last part of `file` without the suffix. All errors
 // in the text are reported, one line each: "steady.textproto:3: workload.clients: 0 is not in
-// 1..1000".
-absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::string& file);
+// 1..1000". The scenario of a stored failure (`is_stored`) may have parts without an effect,
+// because shrinking leaves them.
+absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::string& file,
+                                            bool is_stored = false);
 
 // Returns the contents of a file, or NotFound with the path if it cannot be read.
 absl::StatusOr<std::string> ReadText(const std::string& path);

@@ -1,7 +1,7 @@
 paxosstore_test(scenarios_test
   SOURCES chance_test.cc documents_test.cc failure_file_test.cc incidents_test.cc loader_test.cc old_names_test.cc oracle_list_test.cc
     schedule_file_test.cc fault_table_test.cc writer_test.cc
-  LIBRARIES scenarios LABELS unit TIMEOUT ${SECONDS_600})
+  LIBRARIES scenarios tools_paxsim LABELS unit TIMEOUT ${SECONDS_600})
 
 # What once failed passes, and still gets to where it failed.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)

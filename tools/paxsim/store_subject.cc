@@ -5,7 +5,7 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "scenarios/chance.h"
-#include "scenarios/failure_file.h"
+#include "scenarios/loader.h"
 #include "scenarios/writer.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/subject/store_case.h"
@@ -58,28 +58,25 @@ std::string StoreSubject::DefinitionOf(const sim::Case& scenario) const {
   return scenarios::WriteScenario(sim::StoreCase::Of(scenario).scenario());
 }
 
-std::string StoreSubject::FailureEnding() const { return scenarios::kFailureEnding; }
-
-std::string StoreSubject::WriteFailure(const sim::FailureCase& failing,
-                                       const std::vector<std::string>& remarks) const {
-  const sim::StoreCase& stored = sim::StoreCase::Of(*failing.scenario);
-  return scenarios::WriteFailure(
-      {stored.scenario(), failing.seed, failing.until, failing.continue_past, stored.bug(),
-       failing.failure, failing.trace_hash, failing.commit, failing.robustness},
-      remarks);
+StoredCase StoreSubject::Store(const Case& scenario) const {
+  // Single quotes mean the same in a scenario, and JSON does not escape them.
+  std::string text = DefinitionOf(scenario);
+  for (size_t i = 0; i < text.size(); i += text[i] == '\\' ? 2 : 1) {
+    if (text[i] == '"') text[i] = '\'';
+  }
+  return {.name = scenario.name(), .bug = StoreCase::Of(scenario).bug(), .scenario = text};
 }
 
-absl::StatusOr<sim::FailureCase> StoreSubject::ParseFailure(std::string_view text,
-                                                            const std::string& file) const {
-  ASSIGN_OR_RETURN(const scenarios::FailureFile read, scenarios::ParseFailure(text, file));
-  return sim::FailureCase{std::make_shared<sim::StoreCase>(read.scenario, read.bug),
-                          read.seed,
-                          read.until,
-                          read.continue_past,
-                          read.failure,
-                          read.trace_hash,
-                          read.commit,
-                          read.robustness};
+absl::StatusOr<std::shared_ptr<const Case>> StoreSubject::Restore(const StoredCase& stored,
+                                                                  const std::string& file) const {
+  if (stored.plan.faults.has_value()) {
+    return absl::InvalidArgumentError(file + ": this is a failure of the test " + stored.name +
+                                      "; open it with the program that has written it");
+  }
+  ASSIGN_OR_RETURN(Scenario scenario,
+                   scenarios::ParseScenario(stored.scenario, file, /*is_stored=*/true));
+  scenario.name = stored.name;
+  return std::make_shared<StoreCase>(std::move(scenario), stored.bug);
 }
 
 }  // namespace paxosstore::sim

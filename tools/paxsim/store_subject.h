@@ -32,11 +32,9 @@ class StoreSubject final : public sim::Subject {
       const std::vector<std::string>& names) const override;
   std::vector<sim::PointInfo> RareBranches() const override;
   std::string DefinitionOf(const sim::Case& scenario) const override;
-  std::string FailureEnding() const override;
-  std::string WriteFailure(const sim::FailureCase& failing,
-                           const std::vector<std::string>& remarks) const override;
-  absl::StatusOr<sim::FailureCase> ParseFailure(std::string_view text,
-                                                const std::string& file) const override;
+  StoredCase Store(const Case& scenario) const override;
+  absl::StatusOr<std::shared_ptr<const Case>> Restore(const StoredCase& stored,
+                                                      const std::string& file) const override;
 
  private:
   CaseFlags flags_;

@@ -81,8 +81,7 @@ class Case {
                                              size_t lines_max) const = 0;
 };
 
-// A program under test, as the commands of the simulator see it: its cases, and the format of its
-// stored failures.
+// A program under test, as the commands of the simulator see it: its cases and its rare branches.
 struct NamedCase {
   std::string path;  // the name or path of the case, as a user would type it
   std::shared_ptr<const Case> scenario;
@@ -107,6 +106,19 @@ struct FailureCase {
   Robustness robustness = {};
 };
 
+// A case as the file of a failure holds it. A program leaves out the fields that it does not need.
+struct StoredCase {
+  std::string name;
+  Plan plan = {};
+  bool ext4 = false, ordered_links = false;  // see Options
+  std::string bug = {};                      // the name of the planted bug that is active
+  // The definition of a case that is not compiled into the program, as lines of UTF-8. When it is
+  // read, white space moves it to its place in the file, so that an error names the right line.
+  std::string scenario = {};
+};
+
+inline constexpr char kFailureEnding[] = ".failure.json";
+
 class Subject {
  public:
   virtual ~Subject() = default;
@@ -120,15 +132,18 @@ class Subject {
   // campaign is resumed or merged only if the texts of its cases are the same.
   virtual std::string DefinitionOf(const Case& scenario) const { return scenario.name(); }
 
-  // Returns the ending of the names of stored failures, such as ".failure.json".
-  virtual std::string FailureEnding() const = 0;
-  // Returns the text of a stored failure. `remarks` are lines for people, which ParseFailure
-  // ignores.
-  virtual std::string WriteFailure(const FailureCase& failing,
-                                   const std::vector<std::string>& remarks) const = 0;
+  // These functions convert a case of this program for a stored failure, and back. An error names
+  // `file`.
+  virtual StoredCase Store(const Case& scenario) const = 0;
+  virtual absl::StatusOr<std::shared_ptr<const Case>> Restore(const StoredCase& stored,
+                                                              const std::string& file) const = 0;
+
+  // Returns the text of a stored failure, as JSON. `remarks` are lines for people, which
+  // ParseFailure ignores.
+  std::string WriteFailure(const FailureCase& failing,
+                           const std::vector<std::string>& remarks) const;
   // Reads the text of a stored failure. An error names `file` and the place in it.
-  virtual absl::StatusOr<FailureCase> ParseFailure(std::string_view text,
-                                                   const std::string& file) const = 0;
+  absl::StatusOr<FailureCase> ParseFailure(std::string_view text, const std::string& file) const;
 };
 
 }  // namespace paxsim

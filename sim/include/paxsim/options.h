@@ -1,10 +1,11 @@
-// The settings of a simulated test, and the choices of a run that can be fixed in advance.
+// The settings of a simulated test.
 #ifndef PAXSIM_OPTIONS_H_
 #define PAXSIM_OPTIONS_H_
 
 #include <paxsim/buggify.h>
 #include <paxsim/fault.h>
 #include <paxsim/process.h>
+#include <paxsim/run_result.h>
 #include <paxsim/sim_disk.h>
 
 #include <cstdint>
@@ -67,28 +68,6 @@ struct Options {
   bool unwind = false;
   // The buggify points whose random choices depend on their position here instead of their names.
   std::span<const PointInfo> buggify_points = {};
-};
-
-// Identifies an operation of a client. Its random choices depend only on the seed and on these
-// numbers.
-struct ListedOperation {
-  uint32_t client = 0;  // from 1
-  uint64_t number = 0;  // from 1
-  Instant at = {};      // the operation begins then, or when the client's previous one has ended
-};
-
-// The parts of a run that are given instead of drawn from the seed.
-struct Plan {
-  std::optional<FaultPlan> faults = {};  // replaces the random faults of Sim::Faults
-  std::optional<std::vector<ListedOperation>> operations = {};  // in the order of their starts
-  std::vector<Restriction> restrictions = {};
-  // How long the clients continue after the faults have ended, if `operations` is set.
-  Duration calm_time = {};
-  // Each value gives the disks and the nodes other random choices, for the same faults and
-  // operations.
-  uint32_t variation = 0;
-  // The length of the fault phase. It replaces that of Sim::Faults, and the event budget for it.
-  std::optional<Duration> fault_time = {};
 };
 
 }  // namespace paxsim

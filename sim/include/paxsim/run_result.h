@@ -4,6 +4,7 @@
 
 #include <paxsim/counts.h>
 #include <paxsim/decisions.h>
+#include <paxsim/fault.h>
 #include <paxsim/judge.h>
 #include <paxsim/performance.h>
 #include <paxsim/trace.h>
@@ -21,6 +22,28 @@ namespace paxsim {
 inline constexpr char kSomethingAcknowledged[] = "something is acknowledged";
 // The oracle names reported for a run whose process died and for one that exceeded its time limit.
 inline constexpr char kProcessDied[] = "crash", kRunHung[] = "hang";
+
+// Identifies an operation of a client. Its random choices depend only on the seed and on these
+// numbers.
+struct ListedOperation {
+  uint32_t client = 0;  // from 1
+  uint64_t number = 0;  // from 1
+  Instant at = {};      // the operation begins then, or when the client's previous one has ended
+};
+
+// The parts of a run that are given instead of drawn from the seed.
+struct Plan {
+  std::optional<FaultPlan> faults = {};  // replaces the random faults of Sim::Faults
+  std::optional<std::vector<ListedOperation>> operations = {};  // in the order of their starts
+  std::vector<Restriction> restrictions = {};
+  // How long the clients continue after the faults have ended, if `operations` is set.
+  Duration calm_time = {};
+  // Each value gives the disks and the nodes other random choices, for the same faults and
+  // operations.
+  uint32_t variation = 0;
+  // The length of the fault phase. It replaces that of Sim::Faults, and the event budget for it.
+  std::optional<Duration> fault_time = {};
+};
 
 struct RunSettings {
   // If set, the run stops at this virtual time, and only what has happened until then is checked.

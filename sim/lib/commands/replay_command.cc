@@ -140,7 +140,7 @@ void AddReplay(const CliCommand& app, const CommandContext& program) {
       app.Add("replay", "Run a stored failure again. Exit code 1: it still fails, 0: it does not.");
   replay
       .Text("FILE", &flags->file,
-            "A *" + program.subject->FailureEnding() +
+            "A *" + std::string(kFailureEnding) +
                 " from `campaign --out` or `shrink`, or another file for which a command has "
                 "printed `replay`")
       .Required();

@@ -31,10 +31,10 @@ absl::StatusOr<FailureCase> CaptureSeed(const ShrinkFlags& flags, const Subject&
                              " does not fail: there is nothing to shrink");
 }
 
-std::string OutPath(const ShrinkFlags& flags, const FailureCase& failing, const Subject& subject) {
+std::string OutPath(const ShrinkFlags& flags, const FailureCase& failing) {
   if (!flags.out.empty()) return flags.out;
   if (!flags.seed.has_value()) return flags.source;
-  return failing.scenario->name() + "-" + std::to_string(*flags.seed) + subject.FailureEnding();
+  return failing.scenario->name() + "-" + std::to_string(*flags.seed) + kFailureEnding;
 }
 
 int ShrinkAndWrite(const ShrinkFlags& flags, FailureCase failing, const CommandContext& program) {
@@ -51,7 +51,7 @@ int ShrinkAndWrite(const ShrinkFlags& flags, FailureCase failing, const CommandC
     std::printf("robust: it fails in %u of %u runs with slightly different latencies\n",
                 robustness.failed, robustness.runs);
   }
-  const std::string path = OutPath(flags, result.smallest, *program.subject);
+  const std::string path = OutPath(flags, result.smallest);
   if (!WriteFailureFile(result.smallest, result.finished, path, program)) {
     return kBadUsage;
   }
@@ -95,7 +95,7 @@ void AddShrink(const CliCommand& app, const CommandContext& program) {
   program.hooks->AddShrinkFlags(shrink, seed);
   shrink.Text("--out", &flags->out,
               "Write the result to this file; default: SCENARIO-SEED" +
-                  program.subject->FailureEnding() + ", or SOURCE");
+                  std::string(kFailureEnding) + ", or SOURCE");
   shrink.Number("--runs", &flags->runs, "Stop after this many runs");
   shrink.Text(
       "--time", &flags->time,

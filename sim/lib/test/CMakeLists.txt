@@ -5,5 +5,5 @@ target_compile_definitions(paxsim_test INTERFACE PAXSIM)
 
 add_compile_options(${PAXOSSTORE_BUILT_SOON})
 paxosstore_library(paxsim_test_cases
-  SOURCES failure_file.cc registry.cc test_case.cc
-  LINK paxsim_os paxsim_shrink paxsim_test  nlohmann_json::nlohmann_json)
+  SOURCES registry.cc test_case.cc
+  LINK paxsim_os paxsim_shrink paxsim_test)

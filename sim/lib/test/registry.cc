@@ -56,6 +56,24 @@ absl::StatusOr<std::vector<NamedCase>> RegisteredTests::Find(
   return found;
 }
 
+StoredCase RegisteredTests::Store(const Case& scenario) const {
+  const auto& test = static_cast<const TestCase&>(scenario);
+  return {test.name(), test.plan, test.options.disk == DiskProfile::kExt4,
+          test.options.ordered_links};
+}
+
+absl::StatusOr<std::shared_ptr<const Case>> RegisteredTests::Restore(
+    const StoredCase& stored, const std::string& file) const {
+  const absl::StatusOr<std::vector<NamedCase>> found = Find({stored.name});
+  if (!found.ok())
+    return absl::InvalidArgumentError(file + ": test: " + std::string(found.status().message()));
+  auto test = std::make_shared<TestCase>(static_cast<const TestCase&>(*found->front().scenario));
+  test->plan = stored.plan;
+  test->options.disk = stored.ext4 ? DiskProfile::kExt4 : DiskProfile::kStrict;
+  test->options.ordered_links = stored.ordered_links;
+  return test;
+}
+
 std::vector<PointInfo> RegisteredTests::RareBranches() const {
   const absl::string_view section(
       __start_paxsim_branches,

@@ -4,7 +4,6 @@
 
 #include <paxsim/counts.h>
 #include <paxsim/decisions.h>
-#include <paxsim/options.h>
 #include <paxsim/run_result.h>
 #include <paxsim/sim_disk.h>
 #include <paxsim/sim_network.h>

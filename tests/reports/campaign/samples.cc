@@ -206,7 +206,7 @@ void AddGroup(CampaignReport* report, const std::string& what, size_t runs, size
   }
   group.signature = sim::SignatureOf(*group.runs.front().failure);
   const std::string file = "one_chosen_value-" + std::to_string(report->groups.size());
-  group.stored = "failures/" + file + ".failure.textproto";
+  group.stored = "failures/" + file + ".failure.json";
   group.trace = "traces/" + file + ".html";
   group.small_size = "2 fault events, 3 operations, 3 nodes, 0.4 s";
   report->groups.push_back(std::move(group));

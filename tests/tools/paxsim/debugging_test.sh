@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The commands that lead from a stored failure to its cause: debugging_test.sh PAXSIM COMPILER
 source "$(dirname "$0")/checks.sh"
-file=$work/small.failure.textproto
+file=$work/small.failure.json
 shrink=(shrink steady --seed 1 --bug AcceptNotSynced --out "$file")
 
 expect ShrinkingEndsInTime 0 'not finished' "${shrink[@]}" --time 0s
@@ -15,7 +15,7 @@ report CtrlCEndsShrinking $? "no exit code 130"
 expect AndKeepsTheBestCase 1 'bit for bit' replay "$file"
 expect ShrinkingContinues 0 'robust: it fails in [0-8] of 8' shrink "$file"
 commit=$("$paxsim" --version | sed -E 's/^paxsim .* \(commit (.*)\)$/\1/')
-holds TheFileNamesTheCommit grep -qF "commit: \"$commit\"" "$file"
+holds TheFileNamesTheCommit grep -qF "\"commit\": \"$commit\"" "$file"
 expect WhyWritesAPage 0 'inevitable' why "$file" --trace "$work/why.html"
 holds ThePageNamesTheCommit grep -qF "$commit" "$work/why.html"
 expect ACampaignNamesTheCommit 0 "^commit ${commit%+}" campaign steady --seeds 1 --canary 0 --out "$work/report"
@@ -23,11 +23,11 @@ for name in report.html junit.xml summary.json; do
   holds "SoDoes $name" grep -qF "$commit" "$work/report/$name"
 done
 
-event=$(sed -nE 's/^expected.* event: ([0-9]+).*/\1/p' "$file")
+event=$(sed -nE 's/^  "failed_event": ([0-9]+).*/\1/p' "$file")
 expect ReplayStopsAfterAnEvent 0 "after event $((event - 1))\." replay "$file" --event $((event - 1))
 expect TheNextEventFails 1 'bit for bit' replay "$file" --event "$event"
 expect ReplayStopsAtATime 0 'Stopped at 0.000001s' replay "$file" --until 1us
-sed '/^until:/d; s/^seed:/until: "1us" seed:/' "$file" >"$work/early"
+sed '/^  "until":/d; s/^  "seed":/  "until": 1000, &/' "$file" >"$work/early"
 expect AFailingNeighbourIsNotAFix 1 'NOT fixed' replay "$work/early"
 expect TheNeighbourRepeats 1 'FAILED' replay "$work/early" --neighbour 1
 expect NeighboursCanBeLeftOut 0 'No neighbours' replay "$work/early" --neighbours 0

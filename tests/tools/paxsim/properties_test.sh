@@ -4,7 +4,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"
 
 file=$work/case.textproto
-small=$work/small.failure.textproto
+small=$work/small.failure.json
 level=shards
 scenario() { printf '%s\n' "$@" "level: '$level' store { segment_size: '1MiB' } phases { faults: '2s' grace: '1s' calm: '200ms' }" >"$file"; }
 program() { scenario "workload { clients: 2 think: '100ms' keys: ['a', '{t}x'] } lua { program: \"$*\" }"; }

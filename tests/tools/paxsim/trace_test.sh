@@ -16,9 +16,9 @@ holds DrawingChangesNoTrace [ "$("$paxsim" "${run[@]}" | hash_of)" = "$("$paxsim
 holds TheSameSeedIsTheSamePage cmp "$work/run.html" "$work/again.html"
 expect AFailureIsDrawnToo 1 'trace: .*failed.html' run everything --seed 2 --bug AcceptNotSynced --trace "$work/failed.html"
 holds ThePageNamesTheOracle grep -q 'durable before visible' "$work/failed.html"
-expect AStoredFailureIsShrunk 0 'replay' shrink everything --seed 2 --bug AcceptNotSynced --out "$work/small.failure.textproto"
-expect AndDrawn 1 'trace: .*small.html' replay "$work/small.failure.textproto" --trace "$work/small.html"
-holds ItsPageReplaysTheFile grep -q "replay $work/small.failure.textproto" "$work/small.html"
+expect AStoredFailureIsShrunk 0 'replay' shrink everything --seed 2 --bug AcceptNotSynced --out "$work/small.failure.json"
+expect AndDrawn 1 'trace: .*small.html' replay "$work/small.failure.json" --trace "$work/small.html"
+holds ItsPageReplaysTheFile grep -q "replay $work/small.failure.json" "$work/small.html"
 
 # --- for Perfetto
 
@@ -47,6 +47,6 @@ holds LookingChangesNoTrace [ "$("$paxsim" "${run[@]}" | hash_of)" = "$("$paxsim
 "$paxsim" "${run[@]}" --dump all | sed -n '/^n1 at/,$p' >"$work/one"
 "$paxsim" "${run[@]}" --dump all | sed -n '/^n1 at/,$p' >"$work/two"
 holds TheSameSeedIsTheSameDump cmp "$work/one" "$work/two"
-expect AFailureCanBeLookedAt 1 '^n3 at ' replay "$work/small.failure.textproto" --dump 3
+expect AFailureCanBeLookedAt 1 '^n3 at ' replay "$work/small.failure.json" --dump 3
 
 exit $failed

@@ -19,9 +19,9 @@ expect TheOperatorRunsPaxosctl 0 'sees paxosctl restore .*: exit code 0' run "$w
 expect AMistakeIsCounted 0 'mistake: wrong secret' run "$work/small.textproto"
 expect ARunIsDrawn 0 '^passed' run "$work/small.textproto" --trace "$work/run.html"
 holds ThePageHasTheLogs grep -q 'ready: clients are served' "$work/run.html"
-expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug WrongSecretAdmitted --out "$work/small.failure.textproto" \
+expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug WrongSecretAdmitted --out "$work/small.failure.json" \
   $(short_or_nightly '--time 2s' '')
-expect AndReplayed 1 'bit for bit' replay "$work/small.failure.textproto"
+expect AndReplayed 1 'bit for bit' replay "$work/small.failure.json"
 
 cat >"$work/copies.textproto" <<'END'
 level: "nodes"

@@ -79,7 +79,7 @@ TEST_F(CommandsTest, BadArgumentsAreRefused) {
 }
 
 TEST_F(CommandsTest, AShrunkFailureKeepsTheKnownFailures) {
-  const std::string file = folder_ + "/rare.toy";
+  const std::string file = folder_ + "/rare.failure.json";
   EXPECT_THAT(Output(0, {"shrink", "Toy.Floods", "--seed", "6", "--continue-past", "frequent",
                          "--out", file}),
               HasSubstr("after:  1 fault events, 1 operations"));
@@ -94,7 +94,7 @@ TEST_F(CommandsTest, ACampaignContinuesPastKnownFailuresAndCountsThem) {
   EXPECT_THAT(output, AllOf(HasSubstr("4 x rare: a flood"), HasSubstr("1 of 2 rare branches"),
                             HasSubstr("6 runs met the known failure \"frequent\"."),
                             HasSubstr("No run met the known failure \"absent\".")));
-  EXPECT_THAT(Contents("Toy.Floods-3.toy"), HasSubstr("1 fault events, 1 operations"));
+  EXPECT_THAT(Contents("Toy.Floods-3.failure.json"), HasSubstr("1 fault events, 1 operations"));
   EXPECT_THAT(Contents("summary.json"),
               AllOf(HasSubstr("\"flood\": 48"), HasSubstr("\"buckets\": 24")));
   EXPECT_THAT(

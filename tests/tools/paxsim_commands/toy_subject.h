@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <memory>
-#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -73,8 +72,6 @@ class ToyCase final : public sim::Case {
   std::vector<sim::Restriction> restrictions_;
 };
 
-// The text of a stored failure is an index into the failures that this process has written, and
-// then the remarks. A worker process cannot pass on its failures in this way.
 class ToySubject final : public sim::Subject {
  public:
   absl::StatusOr<std::vector<sim::NamedCase>> Find(
@@ -86,24 +83,20 @@ class ToySubject final : public sim::Subject {
     return absl::NotFoundError("there is only " + toy.name());
   }
   std::vector<sim::PointInfo> RareBranches() const override { return {{"Dry", "no rain"}}; }
-  std::string FailureEnding() const override { return ".toy"; }
-  std::string WriteFailure(const sim::FailureCase& failing,
-                           const std::vector<std::string>& remarks) const override {
-    std::string text = std::to_string(written_.size());
-    written_.push_back(failing);
-    for (const std::string& remark : remarks) text += "\n" + remark;
-    return text;
+  StoredCase Store(const Case& toy) const override {
+    StoredCase stored{toy.name(), {toy.Clone()->faults(), std::vector<ListedOperation>()}};
+    for (const Instant at : toy.OperationTimes()) stored.plan.operations->push_back({.at = at});
+    return stored;
   }
-  absl::StatusOr<sim::FailureCase> ParseFailure(std::string_view text,
-                                                const std::string& file) const override {
-    size_t index = written_.size();
-    std::istringstream(std::string(text)) >> index;
-    if (index < written_.size()) return written_[index];
-    return absl::InvalidArgumentError(file + ": unknown failure");
+  absl::StatusOr<std::shared_ptr<const Case>> Restore(const StoredCase& stored,
+                                                      const std::string&) const override {
+    const auto seconds = [](const auto& list) {
+      std::vector<int> times;
+      for (const auto& one : *list) times.push_back(static_cast<int>(one.at.ns / Seconds(1).ns));
+      return times;
+    };
+    return std::make_shared<ToyCase>(seconds(stored.plan.faults), seconds(stored.plan.operations));
   }
-
- private:
-  mutable std::vector<sim::FailureCase> written_;
 };
 
 }  // namespace paxosstore::sim

@@ -22,12 +22,9 @@ class RegisteredTests final : public Subject {
   absl::StatusOr<std::vector<NamedCase>> Find(const std::vector<std::string>& names) const override;
   // Returns the names of all PAXSIM_SOMETIMES points in the executable.
   std::vector<PointInfo> RareBranches() const override;
-  std::string FailureEnding() const override { return ".failure.json"; }
-  // failure_file.cc defines these two functions.
-  std::string WriteFailure(const FailureCase& failing,
-                           const std::vector<std::string>& remarks) const override;
-  absl::StatusOr<FailureCase> ParseFailure(std::string_view text,
-                                           const std::string& file) const override;
+  StoredCase Store(const Case& scenario) const override;
+  absl::StatusOr<std::shared_ptr<const Case>> Restore(const StoredCase& stored,
+                                                      const std::string& file) const override;
 };
 
 // Runs the seeds of one simulated test, as GoogleTest does.

@@ -82,7 +82,7 @@ Kept Keeper::Keep(const RunRecord& run) const {
   if (!again.has_value() || again->oracle != run.failure->oracle) return kept;
   const bool shrunk = Shrink(&*failing);
   const std::string name = KeptName(*report_, run);
-  const std::string stored = name + program_.subject->FailureEnding();
+  const std::string stored = name + kFailureEnding;
   const std::string path = (fs::path(options_.folder) / stored).string();
   if (!WriteFailureFile(*failing, shrunk, path, program_)) {
     kept.trouble = path + ": cannot be written";

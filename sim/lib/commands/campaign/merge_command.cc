@@ -112,7 +112,7 @@ absl::StatusOr<std::string> ResultMerger::Bring(const fs::path& name) const {
 absl::Status ResultMerger::BringFailures(reports::CampaignReport* report) const {
   for (reports::FailureGroup& group : report->groups) {
     const std::string name = KeptName(*report, group.runs.front());
-    ASSIGN_OR_RETURN(group.stored, Bring(name + subject_.FailureEnding()));
+    ASSIGN_OR_RETURN(group.stored, Bring(name + kFailureEnding));
     ASSIGN_OR_RETURN(group.trace, Bring(name + ".html"));
     if (group.stored.empty()) continue;
     ASSIGN_OR_RETURN(const FailureCase failing,

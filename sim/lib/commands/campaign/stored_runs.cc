@@ -48,13 +48,13 @@ absl::StatusOr<std::vector<StoredFile>> ReadStoredFiles(const CampaignFlags& fla
                                                         const CampaignPlan& plan) {
   std::map<fs::path, bool> from_known;
   for (const std::string& path : flags.stored) {
-    const std::vector<fs::path> files = StoredFilesAt(path, subject.FailureEnding());
+    const std::vector<fs::path> files = StoredFilesAt(path, kFailureEnding);
     if (files.empty())
-      return absl::NotFoundError("--stored: " + path + " has no *" + subject.FailureEnding());
+      return absl::NotFoundError("--stored: " + path + " has no *" + kFailureEnding);
     for (const fs::path& file : files) from_known[file] = false;
   }
   if (!flags.known.folder.empty()) {
-    for (const fs::path& file : StoredFilesAt(flags.known.folder, subject.FailureEnding())) {
+    for (const fs::path& file : StoredFilesAt(flags.known.folder, kFailureEnding)) {
       const auto is_origin = [&](const NamedCase& one) {
         return file.filename().string().starts_with(one.scenario->name() + "-");  // See KeptName.
       };

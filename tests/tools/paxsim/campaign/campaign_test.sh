@@ -182,8 +182,8 @@ holds AReportThatIsLostIsNoPass test $? -eq 2
 # --- red
 
 expect AFailureMakesItRed 1 'progress after healing' campaign "$work/hopeless.textproto" --seeds 3 --canary 0 --out "$work/red"
-stored=$(ls "$work"/red/*.failure.textproto)
-holds TheFirstOfItsKindIsStored test "$(basename "$stored")" = hopeless-1.failure.textproto
+stored=$(ls "$work"/red/*.failure.json)
+holds TheFirstOfItsKindIsStored test "$(basename "$stored")" = hopeless-1.failure.json
 expect AndReplaysBitForBit 1 'bit for bit' replay "$stored"
 holds ItsPictureIsThere grep -q '<html' "$work/red/hopeless-1.html"
 holds TheReportLinksBoth grep -q 'href="hopeless-1.html"' "$work/red/report.html"
@@ -191,7 +191,7 @@ holds AndTellsTheCommand grep -q 'run .*/hopeless.textproto --seed 1' "$work/red
 holds JUnitHasIt python3 -c "import xml.etree.ElementTree as xml
 assert len(xml.parse('$work/red/junit.xml').getroot().findall('.//failure')) == 1"
 expect MergeBringsItAlong 1 'progress after healing' merge "$work/red" --out "$work/brought"
-holds WithItsFiles cmp "$stored" "$work/brought/hopeless-1.failure.textproto"
+holds WithItsFiles cmp "$stored" "$work/brought/hopeless-1.failure.json"
 holds AndReportsTheSame same "$work/red" "$work/brought"
 # The first of a kind in the whole campaign may be any shard's.
 for shard in 1 2; do "$paxsim" campaign "$work/hopeless.textproto" --seeds 3 --canary 0 --shard $shard/2 --out "$work/redshards" >/dev/null 2>&1; done
@@ -200,7 +200,7 @@ holds AndAreTheWholeCampaign same "$work/red" "$work/redshards"
 
 # A bug that every run has: a picture of what it does, and a file that needs no more than itself.
 expect APlantedBugMakesItRed 1 'durable before visible' campaign "$work/calm.textproto" --bug AcceptNotSynced --seeds 4 --canary 0 --out "$work/bug"
-expect ItsFileReplays 1 'bit for bit' replay "$work/bug/calm-1.failure.textproto"
+expect ItsFileReplays 1 'bit for bit' replay "$work/bug/calm-1.failure.json"
 expect AndItsCommandToo 1 'durable before visible' $(sed -n 's/.*"replay": "[^ ]* \(run .*\)".*/\1/p' "$work/bug/summary.json" | head -1)
 holds ThePictureMarksIt grep -q 'durable before visible' "$work/bug/calm-1.html"
 expect AnUnknownBugIsRefused 2 'no planted bug is called Nosuch' campaign --bug Nosuch

@@ -1,5 +1,5 @@
-// Reads and writes the stored failures of simulated tests, as JSON.
-#include <paxsim/detail/registry.h>
+// Reads and writes stored failures, as JSON.
+#include <paxsim/case.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -7,6 +7,8 @@
 #include <stdexcept>
 
 #include "absl/strings/str_format.h"
+#include "absl/strings/str_split.h"
+#include "core/base/status_macros.h"
 
 namespace paxsim {
 namespace {
@@ -158,8 +160,10 @@ struct Binder {
     Field("runs", robustness.runs, true);
     RefuseOtherFields();
   }
-  void Bind(FailureCase& failing, TestCase& test) {
+  void Bind(FailureCase& failing, StoredCase& test) {
+    Field("test", test.name, true);
     Field("seed", failing.seed, true);
+    Field("bug", test.bug);
     Field("oracle", failing.failure.oracle, true);
     Field("what", failing.failure.what);
     Field("failed_at", failing.failure.moment.time);
@@ -169,10 +173,8 @@ struct Binder {
     Field("robustness", failing.robustness);
     Field("until", failing.until);
     Field("continue_past", failing.continue_past);
-    bool ext4 = test.options.disk == DiskProfile::kExt4;
-    Field("ext4", ext4, true);
-    test.options.disk = ext4 ? DiskProfile::kExt4 : DiskProfile::kStrict;
-    Field("ordered_links", test.options.ordered_links, true);
+    Field("ext4", test.ext4);
+    Field("ordered_links", test.ordered_links);
     Field("variation", test.plan.variation);
     Field("fault_time", test.plan.fault_time);
     Field("calm_time", test.plan.calm_time);
@@ -184,13 +186,15 @@ struct Binder {
 
 }  // namespace
 
-std::string RegisteredTests::WriteFailure(const FailureCase& failing,
-                                          const std::vector<std::string>& remarks) const {
-  TestCase test = static_cast<const TestCase&>(*failing.scenario);
+std::string Subject::WriteFailure(const FailureCase& failing,
+                                  const std::vector<std::string>& remarks) const {
+  StoredCase test = Store(*failing.scenario);
   FailureCase copy = failing;
-  Json json = {{"remarks", remarks}, {"test", test.name()}};
+  Json json = {{"remarks", remarks}};
   Binder writer{&json, /*reads=*/false, ""};
   writer.Bind(copy, test);
+  std::vector<std::string> lines = absl::StrSplit(test.scenario, '\n', absl::SkipEmpty());
+  writer.Field("scenario", lines);
   // Each remark, fault and operation gets one line.
   std::string text;
   for (const auto& [key, value] : json.items()) {
@@ -209,23 +213,25 @@ std::string RegisteredTests::WriteFailure(const FailureCase& failing,
   return text + "\n}\n";
 }
 
-absl::StatusOr<FailureCase> RegisteredTests::ParseFailure(std::string_view text,
-                                                          const std::string& file) const {
+absl::StatusOr<FailureCase> Subject::ParseFailure(std::string_view text,
+                                                  const std::string& file) const {
   // The JSON library reports bad syntax and wrong types with exceptions, and so does Binder.
   try {
     Json json = Json::parse(text);
     Binder reader{&json, /*reads=*/true, ""};
-    std::string name;
-    reader.Field("test", name, /*required=*/true);
-    const absl::StatusOr<std::vector<NamedCase>> found = Find({name});
-    if (!found.ok()) throw std::runtime_error("test: " + std::string(found.status().message()));
-    const auto test =
-        std::make_shared<TestCase>(static_cast<const TestCase&>(*found->front().scenario));
     FailureCase failing;
+    StoredCase test;
+    std::vector<std::string> lines;
+    reader.Bind(failing, test);
+    reader.Field("scenario", lines);
     json.erase("remarks");
-    reader.Bind(failing, *test);
     reader.RefuseOtherFields();
-    failing.scenario = test;
+    if (!lines.empty()) {
+      const std::string_view before = text.substr(0, text.find("\"scenario\":"));
+      test.scenario.assign(static_cast<size_t>(std::ranges::count(before, '\n')), '\n');
+    }
+    for (const std::string& line : lines) test.scenario += "\n     " + line;
+    ASSIGN_OR_RETURN(failing.scenario, Restore(test, file));
     return failing;
   } catch (const std::exception& error) {
     return absl::InvalidArgumentError(file + ": " + error.what());
