@@ -11,7 +11,6 @@
 #include "sim/lib/campaign/digest.h"
 #include "sim/lib/reports/campaign/outputs.h"
 #include "sim/store/run/subject/store_case.h"
-#include "sim/store/run/subject/store_catalogue.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/lib/reports/campaign/report_builder.h"
 #include "sim/store/library.h"
 #include "sim/store/real/run.h"
-#include "sim/store/run/subject/named_scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "sim/store/run/subject/named_scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 

@@ -10,10 +10,9 @@
 #include "scenarios/writer.h"
 #include "sim/lib/campaign/digest.h"
 #include "sim/store/oracles/promise.h"
-#include "sim/store/run/bugs/canary_bugs.h"
+#include "sim/store/run/bugs/canary.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/subject/store_case.h"
-#include "sim/store/run/subject/store_catalogue.h"
 #include "tools/paxsim/guest_flags.h"
 #include "tools/paxsim/scenario_files.h"
 

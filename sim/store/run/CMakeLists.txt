@@ -1,8 +1,8 @@
 paxosstore_library(sim_store_run
-  SOURCES background_times.cc background_writer.cc code_points.cc failover_phase.cc fault_plan.cc
+  SOURCES background_times.cc code_points.cc failover_phase.cc fault_plan.cc
     idle_phase.cc node_run.cc planted.cc repair_phase.cc run.cc scenario_run.cc shard_run.cc swarm.cc
-    swarm_bundles.cc swarm_clients.cc swarm_cluster.cc swarm_commands.cc swarm_end_phases.cc swarm_faults.cc swarm_focus.cc
-    swarm_focus_members.cc swarm_focus_repair.cc swarm_focus_requests.cc swarm_settings.cc swarm_stalls.cc swarm_storage.cc
+    swarm_bundles.cc swarm_clients.cc swarm_cluster.cc swarm_faults.cc swarm_focus.cc
+    swarm_focus_members.cc swarm_focus_repair.cc swarm_focus_requests.cc swarm_stalls.cc swarm_storage.cc
     swarm_whole_nodes.cc
   LINK sim_store_faults sim_history sim_probe sim_store_clients sim_store_mistakes sim_store_operator
     sim_store_trace sim_workload sim_world absl::cleanup)

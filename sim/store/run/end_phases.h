@@ -7,7 +7,7 @@
 #include "core/runtime/runtime.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/faults/store_injector.h"
-#include "sim/store/run/repair_spec.h"
+#include "sim/store/run/scenario.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {

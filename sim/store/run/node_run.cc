@@ -1,20 +1,62 @@
 // What the clients and the operator of whole nodes do in the phases of Sim::Run.
+#include <paxsim/recorder.h>
+#include <paxsim/sim_network.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "core/base/check.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/clients/resp_clients.h"
+#include "sim/store/library.h"
+#include "sim/store/nodes/node_cluster.h"
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/procedures.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario_run.h"
-#include "sim/store/run/trace/node_recorder.h"
+#include "sim/store/run/trace/failure_recorder.h"
+#include "sim/store/run/trace/operation_recorder.h"
+#include "sim/store/run/trace/trace_book.h"
 
 namespace paxosstore::sim {
 namespace {
+
+// Records a run with whole nodes in a Trace: TCP segments, the lines that nodes log, and the
+// operations of clients. A recorded run has the same trace hash as one that is not recorded.
+class NodeRecorder final : public Recorder {
+ public:
+  // Starts recording `cluster` into `trace`, which must be empty. Both must outlive the recorder.
+  NodeRecorder(NodeCluster* cluster, Trace* trace);
+
+  ClientObserver* clients() { return &operations_; }
+  // Completes the trace with the run's end time and its failure, if any.
+  void Finish();
+
+ private:
+  void Describe(const Frame& frame, TracedMessage* traced) override;
+
+  TraceBook book_;
+  OperationRecorder operations_{&book_};
+  FailureRecorder failure_{&book_, &operations_};
+};
+
+NodeRecorder::NodeRecorder(NodeCluster* cluster, Trace* trace)
+    : Recorder(cluster, trace),
+      book_(cluster, this, &cluster->history(), cluster->world(), trace) {}
+
+void NodeRecorder::Describe(const Frame& frame, TracedMessage* traced) {
+  const auto& segment = static_cast<const DescribedPayload&>(*frame);
+  traced->text = segment.text();
+  traced->family = segment.family();
+  traced->background = true;  // The decisions of the nodes say what these bytes mean.
+}
+
+void NodeRecorder::Finish() {
+  RecordEnd();
+  if (const auto& failure = book_.judge().failure()) failure_.Finish(*failure);
+}
 
 constexpr char kProgressName[] = "progress after healing";
 // A new cluster counts as free of faults this long after its nodes have become ready.

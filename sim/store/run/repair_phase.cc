@@ -1,9 +1,12 @@
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "core/base/check.h"
@@ -11,12 +14,81 @@
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/run/background_times.h"
-#include "sim/store/run/background_writer.h"
 #include "sim/store/run/end_phases.h"
+#include "sim/store/shards/world.h"
 #include "storage/log/format.h"
 
 namespace paxosstore::sim {
 namespace {
+
+// Generates write load for the repair phase (end_phases.h). It sends one request at a time,
+// directly to one node. It writes other objects than the clients do, and its writes are not
+// recorded in the history.
+class BackgroundWriter {
+ public:
+  // One write command as a list of words, such as {"SET", key, value}. The key must not contain a
+  // `{tag}`.
+  using Write = std::vector<std::string>;
+  // A generator that returns the write with the given number, counted from 0. An empty write ends
+  // the sequence.
+  using Writes = std::function<Write(uint64_t number)>;
+
+  // Starts to send the writes to `node`, which must not crash meanwhile. A write is repeated until
+  // it succeeds. The writer waits for `pause` after each answer, and stops when it is destroyed.
+  BackgroundWriter(World* world, NodeId node, Duration pause, Writes writes);
+
+  // Returns true once all writes have succeeded.
+  bool finished() const { return state_->finished; }
+
+ private:
+  struct State {
+    World* world;
+    NodeId node;
+    Duration pause;
+    Writes writes;
+    uint64_t succeeded = 0;
+    bool finished = false;
+  };
+
+  static void SendAfter(Duration delay, const std::shared_ptr<State>& state);
+  static void Send(const std::shared_ptr<State>& state);
+
+  // The writer's state. Events and callbacks hold weak pointers to it, so they do nothing after the
+  // writer is destroyed.
+  const std::shared_ptr<State> state_;
+};
+
+constexpr Duration kRepeatWriteAfter = Milliseconds(20);
+
+BackgroundWriter::BackgroundWriter(World* world, NodeId node, Duration pause, Writes writes)
+    : state_(std::make_shared<State>(State{world, node, pause, std::move(writes)})) {
+  SendAfter(Duration(), state_);
+}
+
+void BackgroundWriter::SendAfter(Duration delay, const std::shared_ptr<State>& state) {
+  state->world->queue().Schedule(state->world->now() + delay, kWorld, EventKind::kWorld,
+                                 [weak = std::weak_ptr(state)] {
+                                   if (const auto alive = weak.lock()) Send(alive);
+                                 });
+}
+
+void BackgroundWriter::Send(const std::shared_ptr<State>& state) {
+  Write write = state->writes(state->succeeded);
+  state->finished = write.empty();
+  if (state->finished) return;
+  Request request;
+  request.object = write[1];
+  request.commands.push_back(std::get<model::Command>(model::ParseCommand(std::move(write))));
+  ReplicaHost& host = state->world->HostOf(state->node, request.object);
+  if (!host.serves()) return SendAfter(kRepeatWriteAfter, state);
+  host.Submit(std::move(request), [weak = std::weak_ptr(state)](const Result& result) {
+    const auto alive = weak.lock();
+    if (alive == nullptr) return;
+    if (result.outcome != Outcome::kOk) return SendAfter(kRepeatWriteAfter, alive);
+    ++alive->succeeded;
+    SendAfter(alive->pause, alive);
+  });
+}
 
 using Damage = RepairSpec::Damage;
 using Load = RepairSpec::Load;

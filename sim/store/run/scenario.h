@@ -18,10 +18,34 @@
 #include "sim/store/oracles/probe/probe_options.h"
 #include "sim/store/run/faults/fault_spec.h"
 #include "sim/store/run/faults/store_faults.h"
-#include "sim/store/run/repair_spec.h"
 #include "sim/store/shards/world_options.h"
 
 namespace paxosstore::sim {
+
+// Describes the damage and the write load of a run's repair phase (end_phases.h), which checks that
+// the cluster repairs itself.
+struct RepairSpec {
+  enum class Damage : uint8_t {
+    kNone,          // The run has no repair phase.
+    kMissedWrites,  // A replica is disconnected and misses the last writes to some objects.
+    kLogRot,        // A bit flips in a value that the log of a replica still needs.
+    // A replica's storage engine holds a wrong hash field, with a valid checksum.
+    kWrongElement,
+    kLostDisk,  // A node restarts with an empty disk.
+    // The members change, so the replicas must do a state transfer of all objects.
+    kMemberChange,
+  };
+  enum class Load : uint8_t {
+    kNone,
+    kNewKeys,  // Each write creates a key whose name sorts after all others.
+    kHotKey,   // All writes go to the fields of one hash.
+  };
+
+  Damage damage = Damage::kNone;
+  Load load = Load::kNone;
+  // How long the background writer waits after each answer before its next write.
+  Duration pause = Milliseconds(10);
+};
 
 struct Scenario {
   std::string name;
@@ -87,6 +111,11 @@ struct Scenario {
 // If Scenario::swarm is set, draws the settings and fault rates for `seed` and returns the
 // resulting scenario, with `swarm` cleared. Otherwise returns `scenario` unchanged.
 Scenario DrawSwarm(const Scenario& scenario, uint64_t seed);
+
+struct NamedScenario {
+  std::string path;  // the path of the scenario file, as a user would type it
+  sim::Scenario scenario;
+};
 
 }  // namespace paxosstore::sim
 

@@ -1,6 +1,11 @@
 #include "sim/store/run/swarm.h"
 
+#include <algorithm>
+#include <cstdint>
 #include <string_view>
+
+#include "core/replica/context/shard_options.h"
+#include "sim/store/run/background_times.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -46,6 +51,88 @@ Scenario DrawSwarm(const Scenario& scenario, uint64_t seed) {
     part.draw(random, &drawn);
   }
   return drawn;
+}
+
+// A swarm draws whether a run has an idle phase and a repair phase (end_phases.h).
+
+namespace {
+
+// The phases wait for whole background rounds, which cost too many events beyond this many steps.
+constexpr uint32_t kRoundStepsMax = 16;
+// The load is affordable only in clusters of up to this many nodes.
+constexpr uint32_t kLoadedNodesMax = 7;
+
+bool SuitsNewKeys(const Scenario& scenario) {
+  return scenario.world.nodes <= kLoadedNodesMax && scenario.workload.objects <= kRoundStepsMax &&
+         ExchangeTime(scenario.world) < Milliseconds(4);
+}
+
+// New keys must come faster than the usual steps of the background work process them, and slower
+// than the links and disks allow. Small steps make that possible with a few hundred writes.
+void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
+  scenario->repair.load = RepairSpec::Load::kNewKeys;
+  scenario->repair.pause = Milliseconds(16) / scenario->world.shards;
+  ShardOptions& shard = *scenario->world.shard;
+  const RepairSpec::Damage damage = scenario->repair.damage;
+  if (damage == RepairSpec::Damage::kLostDisk || damage == RepairSpec::Damage::kMemberChange) {
+    shard.inventory_rate = 20;
+    shard.internal_limit_max = 2u << random.Below(2);
+    return;
+  }
+  shard.anti_entropy_every = Milliseconds(125);
+  shard.anti_entropy_objects = 2;
+  shard.scrub_objects = 2;
+}
+
+// A writer without a pause is affordable only where links or disks are slow.
+void KeepOneKeyBusy(RandomStream& random, Scenario* scenario) {
+  scenario->repair.load = RepairSpec::Load::kHotKey;
+  const bool is_slow = ExchangeTime(scenario->world) >= Milliseconds(4);
+  // If writes overtook each other, the copying replica would skip entries that its copy needs.
+  const LatencyModel& link = scenario->world.link.latency;
+  const bool is_in_order = link.jitter <= link.base;
+  scenario->repair.pause = is_slow && is_in_order ? Duration() : Milliseconds(4) + link.jitter;
+  if (random.Below(2) == 0) return;
+  scenario->world.shard->copy_piece_bytes = 16;
+  scenario->world.shard->copy_bytes_per_second = 16'000;
+}
+
+void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
+  constexpr RepairSpec::Damage kDamages[] = {
+      RepairSpec::Damage::kMissedWrites, RepairSpec::Damage::kLogRot,
+      RepairSpec::Damage::kWrongElement, RepairSpec::Damage::kLostDisk,
+      RepairSpec::Damage::kLostDisk};
+  WorldOptions& world = scenario->world;
+  const bool changes = world.initial_members > 0 && random.Below(3) == 0;
+  scenario->repair.damage =
+      changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
+  world.shard->repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
+  // A scrubber that reads only a few bytes in each step would also need a much longer phase.
+  if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
+    world.shard->internal_limit_max = ShardOptions().internal_limit_max;
+  if (world.nodes > kLoadedNodesMax) return;
+  if (SuitsNewKeys(*scenario) && random.Below(4) != 0) {
+    LetNewKeysOutrunRepair(random, scenario);
+  } else if (scenario->repair.damage == RepairSpec::Damage::kLostDisk && random.Below(4) != 0) {
+    KeepOneKeyBusy(random, scenario);
+  }
+}
+
+}  // namespace
+
+void DrawEndPhases(RandomStream& random, Scenario* scenario) {
+  ShardOptions& shard = *scenario->world.shard;
+  // The reply to a digest or to a page of an inventory counts only until the next step begins.
+  shard.anti_entropy_every = std::max(shard.anti_entropy_every, ExchangeTime(scenario->world) * 2);
+  if (scenario->idle) return;  // The focus of the run has chosen its phases.
+  const uint32_t per_step = std::min(shard.anti_entropy_objects, shard.scrub_objects);
+  if (random.Below(3) == 0 || scenario->workload.objects > uint64_t{per_step} * kRoundStepsMax)
+    return;
+  scenario->idle = true;
+  const WorldOptions& world = scenario->world;
+  const bool can_repair = world.store.repair && world.nodes > 1 && !world.majority_may_be_lost;
+  if (can_repair && random.Below(SuitsNewKeys(*scenario) ? 2 : 4) == 0)
+    DrawRepairPhase(random, scenario);
 }
 
 }  // namespace paxosstore::sim

@@ -1,5 +1,13 @@
 // A swarm draws how many clients there are and how they behave.
 
+#include <set>
+#include <span>
+#include <string>
+
+#include "core/model/limits.h"
+#include "core/replica/context/shard_options.h"
+#include "sim/store/clients/workload/command_maker.h"
+#include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/run/swarm.h"
 
 namespace paxosstore::sim {
@@ -48,6 +56,133 @@ void DrawClients(RandomStream& random, Scenario* scenario) {
   if (random.Below(3) == 0) workload->loss = {random.Below(10), 100};
   workload->links.bad = DrawOptionalChance(random, 3, {1, 4});
   workload->links.duplicate = DrawOptionalChance(random, 3, {1, 2});
+}
+
+// A swarm draws the data types of the keys, the mix of commands, and the sizes of what they store.
+
+namespace {
+
+// One seed in five has only strings. The others have few types, so that each type gets enough
+// commands to reach its rarer states.
+void DrawTypes(RandomStream& random, WorkloadSpec* workload) {
+  workload->of_ten = {};
+  if (random.Below(5) == 0) return;
+  const uint64_t types = 1 + random.Below(3);
+  const uint64_t keys = random.Below(2) == 0 ? 10 : 6;
+  for (uint64_t i = 0; i < types; ++i) {
+    workload->of_ten[1 + random.Below(model::kKeyTypes - 1)] +=
+        static_cast<uint32_t>((keys + i) / types);
+  }
+  workload->wrong_type = {random.Below(2) == 0 ? 0 : 1 + random.Below(4), 100};
+}
+
+class MixDraws {
+ public:
+  MixDraws(RandomStream* random, std::vector<CommandWeight>* mix)
+      : random_(random), mix_(mix), share_{1 + random->Below(3), 4} {}
+
+  // Adds the command form `name` to the mix, or replaces its weight.
+  void Add(const std::string& name, uint32_t weight) {
+    Remove(name);
+    mix_->push_back({name, weight});
+  }
+  void Remove(const std::string& name) {
+    std::erase_if(*mix_, [&](const CommandWeight& one) { return one.command == name; });
+  }
+  // Adds the main reads and writes, and some of the other forms. Those that a scenario sends only
+  // on request get `rare_weight`.
+  void AddSome(std::span<const CommandForm> forms, uint32_t rare_weight) {
+    constexpr uint32_t kMainWeight = 15;
+    for (const CommandForm& form : forms) {
+      if (form.weight < kMainWeight && !random_->Chance(share_)) continue;
+      Add(NameOf(form), form.weight == 0 ? rare_weight : form.weight);
+    }
+  }
+
+ private:
+  RandomStream* const random_;
+  std::vector<CommandWeight>* const mix_;
+  const Ratio share_;
+};
+
+// Half of the seeds have keys that expire. In some of them the strings are locks.
+void DrawExpiry(RandomStream& random, bool has_strings, MixDraws& mix, Sizes* sizes) {
+  if (random.Below(2) != 0) return;
+  sizes->time_to_live = Milliseconds(int64_t{16} << random.Below(9));
+  mix.AddSome(KeyExpiryForms(), 2);
+  mix.Add("pexpire", 4);
+  if (!has_strings) return;
+  if (random.Below(3) != 0) return mix.AddSome(StringExpiryForms(), 10);
+  for (const CommandForm& form : StringForms().commands) mix.Remove(NameOf(form));
+  mix.AddSome(LockForms(), 10);
+  mix.Add("set/lock", 40);
+  mix.Add("get", 20);
+}
+
+// If a guest adds a stream entry for a request that has no id and gets no answer, the checker
+// cannot know which entry id was derived from the clock.
+void DrawStreamMix(RandomStream& random, bool all_named, MixDraws& mix) {
+  mix.Remove("xadd/clock");
+  if (all_named && random.Below(2) == 0) {
+    mix.Remove("xadd");
+    mix.Add("xadd/clock", 40);
+  }
+  if (random.Below(2) != 0) return;
+  for (const char* name : {"xgroup", "xreadgroup", "xreadgroup/again", "xack", "xpending"}) {
+    mix.Add(name, 12);
+  }
+}
+
+void DrawMix(RandomStream& random, bool has_size_limit, WorkloadSpec* workload) {
+  const std::set<model::KeyType> types = CommandMaker(workload).TypesOfKeys();
+  workload->mix.clear();
+  MixDraws mix(&random, &workload->mix);
+  for (const TypeForms& forms : {StringForms(), HashForms(), TableForms(), ListForms(), SetForms(),
+                                 SortedSetForms(), StreamForms()}) {
+    if (types.contains(forms.type)) mix.AddSome(forms.commands, 4);
+  }
+  if (has_size_limit && types.contains(model::KeyType::kString)) mix.Add("append", 60);
+  // In a swarm, large hashes come from the drawn sizes and not from these forms.
+  mix.Remove("hset/old");
+  mix.Remove("hmget/old");
+  if (types.contains(model::KeyType::kStream))
+    DrawStreamMix(random, workload->nameless.numerator == 0, mix);
+  if (random.Below(2) == 0) mix.AddSome(KeyForms(), 2);
+  DrawExpiry(random, types.contains(model::KeyType::kString), mix, &workload->sizes);
+  // Without DEL, a key would keep a wrong type for the rest of the run.
+  mix.Add("del", 1u << random.Below(3));
+}
+
+// A seed has large values or large collections, but not both: its objects have to stay small
+// enough to be copied soon, also at the lowest rate that the swarm draws.
+void DrawSizes(RandomStream& random, Scenario* scenario) {
+  Sizes& sizes = scenario->workload.sizes;
+  if (random.Below(3) == 0) sizes.keys_per_tag = static_cast<uint32_t>(3 + random.Below(4));
+  const uint64_t kind = random.Below(8);
+  // The lengths lie around the sizes of a word, of a short string and of a one-byte length.
+  if (random.Below(3) == 0) {
+    sizes.name_bytes =
+        static_cast<uint32_t>((8 << random.Below(kind < 3 ? 3 : 6)) - random.Below(4));
+  }
+  if (kind < 2) {
+    // Sorted sets get a rank index from about 32 members on, and sets pick by position above 128.
+    sizes.elements = 24u << random.Below(4);
+  } else if (kind == 2) {
+    scenario->world.shard->object_bytes_max = 4096;
+    sizes.value_bytes = 4500;
+  } else if (kind < 5) {
+    sizes.value_bytes = 64u << random.Below(8);
+  }
+}
+
+}  // namespace
+
+void DrawCommands(RandomStream& random, Scenario* scenario) {
+  DrawTypes(random, &scenario->workload);
+  DrawSizes(random, scenario);
+  DrawMix(random, scenario->world.shard->object_bytes_max < model::kObjectBytesMax,
+          &scenario->workload);
+  scenario->workload.final_reads = true;
 }
 
 }  // namespace paxosstore::sim

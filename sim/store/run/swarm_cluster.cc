@@ -1,6 +1,9 @@
 // A swarm draws the shape of the cluster and the speed of its links and disks.
+#include <algorithm>
 #include <cstdint>
+#include <type_traits>
 
+#include "core/replica/context/shard_options.h"
 #include "sim/store/run/swarm.h"
 
 namespace paxosstore::sim {
@@ -65,6 +68,104 @@ void DrawCluster(RandomStream& random, Scenario* scenario) {
   world.disk.sync_latency.base = Microseconds(20 << random.Below(8));
   world.link.latency.base = Microseconds(20 << random.Below(10));
   world.link.latency.jitter = Microseconds(20 << random.Below(8));
+}
+
+// A swarm draws the settings and internal limits of a shard.
+
+namespace {
+
+// Changes each setting with the same chance, which the seed draws. So some runs have the defaults
+// of a real node, and others have nearly all limits tiny.
+class SettingDraws {
+ public:
+  explicit SettingDraws(RandomStream* random)
+      : random_(random), chance_{(uint64_t{1} << random->Below(4)) - 1, 10} {}
+
+  // May set `*setting` to `least` plus a number below `values`.
+  template <typename Count>
+  void Small(Count* setting, uint64_t least, uint64_t values) {
+    if (random_->Chance(chance_)) *setting = static_cast<Count>(least + random_->Below(values));
+  }
+  // May set `*setting` to `least` times one of the first `powers` powers of two.
+  template <typename Quantity>
+  void Scaled(Quantity* setting, std::type_identity_t<Quantity> least, uint64_t powers) {
+    if (random_->Chance(chance_)) *setting = least * (1 << random_->Below(powers));
+  }
+
+ private:
+  RandomStream* const random_;
+  const Ratio chance_;
+};
+
+void DrawRequestLimits(SettingDraws& draw, ShardOptions* shard) {
+  draw.Small(&shard->batch_commands_max, 1, 3);
+  draw.Small(&shard->queue_per_object_max, 1, 4);
+  draw.Small(&shard->queue_total_max, 2, 8);
+  draw.Small(&shard->request_window, 1, 4);
+  draw.Small(&shard->resident_objects_max, 0, 4);
+  draw.Small(&shard->read_elements_max, 1, 8);
+  draw.Small(&shard->expire_objects, 1, 4);
+  draw.Scaled(&shard->resident_bytes_max, 1 << 10, 6);
+  draw.Scaled(&shard->backlog_bytes_max, 4 << 10, 6);
+  draw.Scaled(&shard->answer_piece_bytes, 16, 8);
+  draw.Scaled(&shard->small_value_bytes_max, 8, 8);
+}
+
+// No time-out is drawn below the time that the links and disks need.
+void DrawTimeouts(SettingDraws& draw, WorldOptions* world) {
+  const LatencyModel& link = world->link.latency;
+  const Duration round_trip =
+      (link.base + link.jitter + world->between_regions) * 2 + world->disk.sync_latency.base * 2;
+  ShardOptions* shard = &*world->shard;
+  draw.Scaled(&shard->request_timeout, std::max(Milliseconds(100), round_trip * 16), 4);
+  draw.Scaled(&shard->resend_after, std::max(Milliseconds(4), round_trip), 4);
+  draw.Scaled(&shard->backoff, Microseconds(250), 7);
+  draw.Scaled(&shard->settle_after, std::max(Milliseconds(15), round_trip * 4), 5);
+  draw.Scaled(&shard->heartbeat_every, std::max(Milliseconds(125), round_trip * 4), 3);
+  draw.Small(&shard->silent_heartbeats_max, 3, 3);
+}
+
+void DrawRepair(SettingDraws& draw, ShardOptions* shard) {
+  draw.Scaled(&shard->anti_entropy_every, Milliseconds(60), 4);
+  draw.Scaled(&shard->anti_entropy_objects, 1, 4);
+  draw.Scaled(&shard->scrub_objects, 1, 4);
+  draw.Scaled(&shard->compare_bytes, 64, 8);
+  draw.Scaled(&shard->inventory_rate, 100, 6);
+  draw.Scaled(&shard->repair_slowdown_max, 1, 4);
+}
+
+// These settings decide how elements get into the engines, and from replica to replica.
+void DrawElements(SettingDraws& draw, ShardOptions* shard) {
+  draw.Small(&shard->kept_entries, 0, 8);
+  draw.Small(&shard->copies_max, 1, 3);
+  draw.Small(&shard->apply_entries_max, 1, 8);
+  draw.Scaled(&shard->copy_piece_bytes, 16, 8);
+  draw.Scaled(&shard->copy_bytes_per_second, 16'000, 6);
+  draw.Scaled(&shard->apply_after, Milliseconds(1), 10);
+}
+
+// In a quarter of the seeds, keys are deleted often and their tombstones are removed soon.
+void DrawTombstones(RandomStream& random, Scenario* scenario) {
+  if (random.Below(4) != 0) return;
+  scenario->world.shard->tombstone_lifetime = Milliseconds(int64_t{10} << random.Below(6));
+  WorkloadSpec& workload = scenario->workload;
+  workload.slots = static_cast<uint32_t>(1 + random.Below(3));
+  std::erase_if(workload.mix, [](const CommandWeight& one) { return one.command == "del"; });
+  workload.mix.push_back({"del", 40});
+}
+
+}  // namespace
+
+void DrawSettings(RandomStream& random, Scenario* scenario) {
+  ShardOptions* shard = &*scenario->world.shard;
+  SettingDraws draw(&random);
+  DrawRequestLimits(draw, shard);
+  DrawTimeouts(draw, &scenario->world);
+  DrawRepair(draw, shard);
+  DrawElements(draw, shard);
+  if (random.Below(3) == 0) shard->internal_limit_max = 2u << random.Below(4);
+  if (random.Below(4) == 0) shard->unanimous_writes = false;
+  DrawTombstones(random, scenario);
 }
 
 }  // namespace paxosstore::sim

@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "sim/lib/reports/campaign/verdict.h"
-#include "sim/store/run/bugs/canary_bugs.h"
+#include "sim/store/run/bugs/canary.h"
 
 namespace paxosstore::sim {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run_report.h"
-#include "sim/store/run/subject/store_catalogue.h"
+#include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::reports {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "sim/store/run/bugs/canary_bugs.h"
+#include "sim/store/run/bugs/canary.h"
 #include "sim/store/run/subject/store_case.h"
 
 namespace paxosstore::sim {

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "scenarios/loader.h"
-#include "sim/store/run/bugs/canary_bugs.h"
 
 namespace paxosstore::sim {
 namespace {

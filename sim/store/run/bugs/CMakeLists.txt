@@ -6,6 +6,6 @@ file(READ table.json PAXOSSTORE_BUG_TABLE)
 configure_file(table_json.cc.in bug_table_json.cc @ONLY)
 
 paxosstore_library(sim_bugs
-  SOURCES canary.cc canary_bugs.cc document.cc hit_rates.cc measurement.cc seed_search.cc table.cc trial.cc
+  SOURCES canary.cc measurement.cc seed_search.cc table.cc trial.cc
     "${CMAKE_CURRENT_BINARY_DIR}/bug_table_json.cc"
   LINK paxsim_campaign sim_store_subject nlohmann_json::nlohmann_json absl::str_format absl::strings)

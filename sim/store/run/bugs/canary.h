@@ -8,6 +8,7 @@
 #define PAXOSSTORE_SIM_STORE_RUN_BUGS_CANARY_H_
 
 #include <paxsim/campaign.h>
+#include <paxsim/catalogue.h>
 
 #include <cstdint>
 #include <optional>
@@ -17,7 +18,7 @@
 
 #include "core/base/planted_bug.h"
 #include "sim/store/library.h"
-#include "sim/store/run/subject/named_scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 
@@ -61,6 +62,12 @@ class Canaries {
   std::vector<CanaryBug> bugs_;
   NamedScenario scenario_;
 };
+
+// Returns the planted bugs that campaigns use as a self-test (canaries): those with a measured
+// detection rate, in the order of planted_bugs.def.
+std::vector<CanaryBug> CanaryBugs();
+// Returns the same bugs for Catalogue::canaries.
+std::vector<sim::Catalogue::Bug> CanaryCatalogue();
 
 }  // namespace paxosstore::sim
 

@@ -14,9 +14,11 @@
 #include <vector>
 
 #include "absl/status/status.h"
+#include "core/base/planted_bug.h"
 #include "sim/store/library.h"
 #include "sim/store/run/bugs/seed_search.h"
 #include "sim/store/run/bugs/table.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 
@@ -81,6 +83,15 @@ class BugMeasurement {
   uint64_t seeds_done_ = 0;
   uint64_t runs_ = 0;
 };
+
+// Selects the canaries, with which a campaign tests itself: the planted bugs that at least half of
+// the runs of a randomized (swarm) scenario find.
+
+// Measures how many runs of `scenario` find each of `bugs`, using `jobs` processes, and stores the
+// count in BugRow::hits. The count is 0 for a bug that fewer than half of the runs find, or that
+// crashes or hangs a run. REQUIRES: sim::PlantedBugsAreCompiledIn().
+absl::Status MeasureHitRates(const NamedScenario& scenario, const std::vector<PlantedBug>& bugs,
+                             uint32_t jobs, BugTable* table);
 
 }  // namespace paxosstore::sim
 

@@ -80,6 +80,10 @@ BugScore ScoreOf(const BugTable& table, uint64_t last_seed = kMeasuredSeeds);
 // Formats `score`, as in "290 of 317 planted bugs in the product (91.4 %)".
 std::string ScoreText(const BugScore& score);
 
+// Returns the Markdown text of docs/PLANTED_BUGS.md. REQUIRES: `table` has a row for each planted
+// bug, as ParseBugTable ensures.
+std::string BugDocument(const BugTable& table);
+
 }  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_RUN_BUGS_TABLE_H_

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_SIM_STORE_RUN_SUBJECT_STORE_CASE_H_
 
 #include <paxsim/case.h>
+#include <paxsim/catalogue.h>
 
 #include <cstdint>
 #include <functional>
@@ -14,7 +15,7 @@
 
 #include "sim/store/library.h"
 #include "sim/store/run/run.h"
-#include "sim/store/run/subject/named_scenario.h"
+#include "sim/store/run/scenario.h"
 
 namespace paxosstore::sim {
 
@@ -71,6 +72,9 @@ class StoreCase final : public Case {
 inline NamedCase CaseOf(const sim::NamedScenario& named) {
   return {named.path, std::make_shared<StoreCase>(named.scenario)};
 }
+
+// Returns the store's catalogue without its canaries, which sim/store/run/bugs/canary.h adds.
+Catalogue StoreCatalogue();
 
 }  // namespace paxosstore::sim
 

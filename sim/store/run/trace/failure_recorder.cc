@@ -7,7 +7,7 @@
 
 #include "absl/strings/ascii.h"
 #include "sim/store/model/history/linearizability.h"
-#include "sim/store/run/trace/report_subjects.h"
+#include "sim/store/run/trace/trace_book.h"
 
 namespace paxosstore::sim {
 namespace {

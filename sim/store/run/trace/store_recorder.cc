@@ -2,7 +2,7 @@
 
 #include <variant>
 
-#include "sim/store/run/trace/report_subjects.h"
+#include "sim/store/run/trace/trace_book.h"
 
 namespace paxosstore::sim {
 namespace {

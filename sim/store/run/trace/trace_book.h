@@ -9,8 +9,10 @@
 #include <string_view>
 
 #include "absl/container/flat_hash_set.h"
+#include "core/messages/message.h"
 #include "core/paxos/value.h"
 #include "sim/store/library.h"
+#include "sim/store/oracles/report.h"
 #include "sim/store/shards/world.h"
 
 namespace paxosstore::sim {
@@ -52,6 +54,15 @@ class TraceBook {
 // Describes the object content that a Paxos value's `payload` encodes, such as: k0 = "abc". A long
 // description is shortened.
 std::string PayloadInWords(std::string_view payload);
+
+struct ReportSubject {
+  std::string object;  // the name of the object concerned; empty if there is no single one
+  EntryId entry;       // the log entry concerned; 0 if there is no single one
+};
+ReportSubject SubjectOf(const Message& message);
+ReportSubject SubjectOf(const Report& report);
+// Returns the node that performed the action that `report` describes.
+NodeId NodeOf(const Report& report);
 
 }  // namespace paxosstore::sim
 

@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/store/run/bugs/document.h"
 #include "sim/store/run/planted.h"
 
 namespace paxosstore::sim {
