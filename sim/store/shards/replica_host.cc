@@ -110,7 +110,8 @@ void ReplicaHost::StartProcess() {
   options.store.memory_lost = memory_lost_ && options.store.repair;
   options.store.format_to_write = [this] { return data_format_; };
   options.store.raise_format = [this](uint32_t format) { return RaiseDataFormat(format); };
-  if (native() != nullptr && speaks_upto() < kOldestProtocolVersion)
+  if (world_.options().old_protocol != 0 && world_.options().guests == nullptr && may_be_guest_ &&
+      node_ == NodeId(1))
     options.shard->bundle_items_max = 0;
   process_->Start(options);
 }
@@ -128,13 +129,6 @@ uint32_t ReplicaHost::FindReadsUpto() {
     return old_format != 0 && node_ == NodeId(1) ? old_format : storage::kDataFormat;
   }
   return guests->ReadsUpto(Seam()).value_or(storage::kDataFormat);
-}
-
-uint32_t ReplicaHost::speaks_upto() const {
-  const WorldOptions& options = world_.options();
-  if (options.old_protocol != 0 && options.guests == nullptr && may_be_guest_ && node_ == NodeId(1))
-    return options.old_protocol;
-  return process_ == nullptr ? kProtocolVersion : process_->speaks_upto();
 }
 
 absl::Status ReplicaHost::RaiseDataFormat(uint32_t format) {

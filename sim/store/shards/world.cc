@@ -27,8 +27,6 @@ World::World(uint64_t seed, WorldOptions options, paxsim::SimSetup setup)
       ObserveDelivery({from, shard, to}, frame);
     });
   }
-  if (world_options_.old_protocol != 0)
-    network_.set_split(std::bind_front(&World::SplitForOldLink, this));
   if (world_options_.wire) {
     network_.set_carry([this](const Frame& frame, FrameNumber number, bool corrupt) {
       return CarryByWire(frame, number, corrupt);
@@ -54,26 +52,6 @@ void World::SeparateRegions() {
         network_.SetDistance(node, other, world_options_.between_regions);
     }
   }
-}
-
-std::optional<std::vector<Frame>> World::SplitForOldLink(NodeId from, ShardId shard, NodeId to,
-                                                         const Frame& frame) {
-  const auto& message = static_cast<const Message&>(*frame);
-  if (!std::holds_alternative<RowMessage>(message.body)) return std::nullopt;
-  const uint32_t version = std::min(host(from, shard).speaks_upto(), host(to, shard).speaks_upto());
-  if (version >= kOldestProtocolVersion) return std::nullopt;
-  std::vector<Message> singles;
-  bundles_.OnSend({from, shard, to}, message, &singles);
-  // Several read queries, which come last, stay together in one ReadBundle.
-  ReadBundle reads;
-  for (const Message& single : singles) {
-    if (const auto* query = std::get_if<ReadQuery>(&single.body)) reads.queries.push_back(*query);
-  }
-  if (reads.queries.size() > 1) {
-    for (size_t i = 1; i < reads.queries.size(); ++i) singles.pop_back();
-    singles.back().body = std::move(reads);
-  }
-  return FramesOf(std::move(singles));
 }
 
 void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
