@@ -163,11 +163,6 @@ class NetworkModel {
   // delivered.
   using CarryFn = absl::AnyInvocable<Frame(const Frame&, FrameNumber, bool corrupt)>;
   void set_carry(CarryFn carry) { carry_ = std::move(carry); }
-  // A function that may replace a frame by any number of others before it is sent, as a connection
-  // does for a peer with an older protocol. If it returns nullopt, the frame is sent as it is.
-  using SplitFn = absl::AnyInvocable<std::optional<std::vector<Frame>>(
-      NodeId from, ShardNumber shard, NodeId to, const Frame&)>;
-  void set_split(SplitFn split) { split_ = std::move(split); }
 
   // Returns the number of bytes queued on a link with limited bandwidth, summed over all shards.
   uint64_t Underway(NodeId from, NodeId to);
@@ -268,7 +263,6 @@ class NetworkModel {
   Ratio corruption_;
   SizeFn frame_size_;
   CarryFn carry_;
-  SplitFn split_;
   uint32_t nodes_ = 0;                    // the number of rows, and of columns, of `links_`
   std::vector<Link> links_;               // all links, indexed by from * nodes_ + to
   std::vector<std::vector<Port>> ports_;  // the shards' endpoints, indexed by [node][shard]

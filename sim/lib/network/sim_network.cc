@@ -478,9 +478,7 @@ SimNetwork::~SimNetwork() { model_->Detach(node_, shard_); }
 void SimNetwork::Send(NodeId to, Frame frame) {
   CHECK(to != node_);
   if (stale()) return;
-  const auto parts = model_->split_ ? model_->split_(node_, shard_, to, frame) : std::nullopt;
-  if (!parts.has_value()) return model_->Send(node_, shard_, to, std::move(frame));
-  for (const Frame& part : *parts) Send(to, part);
+  model_->Send(node_, shard_, to, std::move(frame));
 }
 
 uint64_t SimNetwork::Underway(NodeId to) const { return model_->Underway(node_, to); }

@@ -61,8 +61,6 @@ class Replica {
   virtual void Submit(Request request, ResultFn done) = 0;
   // Returns the shard's counters, which are all 0 before the replica serves.
   virtual ShardStats stats() const = 0;
-  // Returns the newest version of the wire protocol that the replica's binary knows.
-  virtual uint16_t speaks_upto() const { return kProtocolVersion; }
 
   // --- The steps of a change of members. REQUIRES: serves(). ---
   // Creates an empty replica so that the node can be added, and returns the random id of its disk.

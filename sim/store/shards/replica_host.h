@@ -86,8 +86,6 @@ class ReplicaHost final : public Host {
   // BeginStop.
   void Drain(Work drained);
   bool stopping() const { return observed_->stopping(); }
-  // Returns the newest version of the wire protocol that the shard's binary knows.
-  uint32_t speaks_upto() const;
 
   // Flips `bits` bits in one log write that a later write confirms as durable (attested.h). Returns
   // false if there is no such write.

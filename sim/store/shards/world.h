@@ -76,9 +76,6 @@ class World : public paxsim::Sim, public ObservedCluster {
   void OnEventEnded() override;
   void OnNodeChange(NodeId node, NodeChange change) override;
   void OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) override;
-  // Returns the parts of a bundle if one end of the link is too old for it, and otherwise nullopt.
-  std::optional<std::vector<Frame>> SplitForOldLink(NodeId from, ShardId shard, NodeId to,
-                                                    const Frame& frame);
   // Encodes the frame and returns what the receiver decodes. If `corrupt` is true, flips one bit
   // and checks that the decoder detects it.
   Frame CarryByWire(const Frame& frame, FrameNumber number, bool corrupt);

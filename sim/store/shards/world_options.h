@@ -53,8 +53,8 @@ struct WorldOptions {
   // build is exchanged. It stands for the last node of a rolling upgrade. It is ignored if `guests`
   // is set.
   uint32_t old_data_format = 0;
-  // If this is not 0, node 1 speaks only this version of the wire protocol and keeps no rows, until
-  // its build is exchanged. The version must be one without rows. It is ignored if `guests` is set.
+  // If this is not 0, node 1 keeps no rows and sends no bundles until its build is exchanged.
+  // It is ignored if `guests` is set.
   uint32_t old_protocol = 0;
   // If true, it is no failure when the storage engines of replicas hold different data. Set it in
   // tests that change the content of engines.

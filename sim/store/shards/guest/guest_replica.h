@@ -30,7 +30,6 @@ class GuestReplica final : public Replica {
   bool holds() const override { return serves_ && is_open_; }
   void Submit(Request request, ResultFn done) override;
   ShardStats stats() const override;
-  uint16_t speaks_upto() const override { return guest_->wire_version(); }
   absl::StatusOr<uint64_t> Prepare() override;
   bool DrainSlots(const SlotSet& slots) override;
   absl::Status ChangeMembers(ConfigurationId seen, const MemberChange& change) override;
