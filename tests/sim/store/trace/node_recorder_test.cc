@@ -5,11 +5,13 @@
 #include "sim/store/shards/disk_verbs.h"
 #include "tests/sim/store/trace/recorded_world.h"
 
-namespace paxosstore::sim {
-
+namespace paxsim {
 inline bool operator==(const TracedLink& a, const TracedLink& b) {
   return a.from == b.from && a.to == b.to && a.blocked == b.blocked;
 }
+}  // namespace paxsim
+
+namespace paxosstore::sim {
 
 namespace {
 

@@ -15,11 +15,13 @@
 #include "tests/sim/store/history/history_builder.h"
 #include "tests/sim/store/world/scripted_world.h"
 
+namespace paxsim {
+inline bool operator==(Moment a, Moment b) { return a.time == b.time && a.event == b.event; }
+}  // namespace paxsim
+
 namespace paxosstore::sim {
 
 inline const NodeId n1(1), n2(2), n3(3);
-
-inline bool operator==(Moment a, Moment b) { return a.time == b.time && a.event == b.event; }
 
 // A world of three nodes, none of them started.
 class RecordedWorld : public ScriptedWorld {
