@@ -7,7 +7,7 @@
 #include "core/replica/context/shard_options.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/nodes/mistakes/mistakes.h"
-#include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/swarm.h"
 
 namespace paxosstore::sim {
@@ -143,6 +143,11 @@ void DrawWholeNodes(RandomStream& random, Scenario* scenario) {
   if (random.Below(2) == 0 && spec["procedures"].on()) spec["mistakes"].every = {};
   if (random.Below(3) == 0) return KeepPlannedOperations(scenario);
   if (!spec["mistakes"].on()) return;
+  // Many mistakes need the one loss of data that a run may have, which damage would claim first.
+  for (const FaultFamilyRow& family : FaultFamilyRows()) {
+    if (family.effect == FaultEffect::kDamage) spec[family.field].every = {};
+  }
+  for (const char* family : {"read_errors", "misreads", "rollbacks"}) spec[family].every = {};
   if (random.Below(4) == 0) AddMistake(random, kInterruptedFounding, Instant(), scenario);
   if (spec["procedures"].on()) return;
   const std::string_view name = DrawMistakeName(random, scenario->world);

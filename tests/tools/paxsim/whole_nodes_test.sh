@@ -50,6 +50,39 @@ END
 expect TlsIsSwitchedOnAndEnforced 0 'mistake: wrong certificate' run "$work/tls.textproto"
 expect AReloadWithoutEffectIsFound 1 'cannot get a healthy cluster' run "$work/tls.textproto" --bug ReloadKeepsCertificates
 
+cat >"$work/damage.textproto" <<'END'
+level: "nodes"
+repair: true
+storage_damage: true
+cluster { shards: 2 }
+store { segment_size: "64KiB" }
+workload { clients: 2 hashes_of_ten: 3 }
+faults {
+  crashes { every: "700ms" length_max: "100ms" }
+  bit_rot { every: "700ms" }
+  lost_writes { every: "1s" }
+  misdirected_writes { every: "1s" }
+  lost_files { every: "1s" length_max: "300ms" }
+  rollbacks { every: "1s" length_max: "300ms" }
+  read_errors { every: "2s" length_max: "100ms" }
+  misreads { every: "2s" length_max: "100ms" }
+}
+phases { faults: "3s" grace: "1s" calm: "200ms" }
+END
+expect DamageIsRepaired 0 'All 6 runs passed' campaign "$work/damage.textproto" --seeds 6 --canary 0 --jobs 1
+expect DamageReachesTheDisk 0 'bits flipped.*writes lost.*writes misdirected.*rolled back.*files lost' run "$work/damage.textproto" --seed 3
+expect ALogThatIsCutAtDamageIsFound 1 'runs failed' campaign "$work/damage.textproto" --seeds 6 --canary 0 --jobs 1 --bug AttestedDamageCut
+
+cat >"$work/majority.textproto" <<'END'
+level: "nodes"
+repair: true
+storage_damage: true
+event { at: "600ms" bit_rot { node: 1 count: 1 } }
+event { at: "700ms" bit_rot { node: 2 count: 1 } }
+phases { faults: "1s" grace: "500ms" calm: "200ms" }
+END
+expect DamageToAMajorityIsSkippedWithAWarning 0 'never fired: .* damage to n2' run "$work/majority.textproto"
+
 sed '/^level/d' "$work/small.textproto" >"$work/shards.textproto"
 expect ProceduresNeedWholeNodes 2 'level: has to be "nodes"' run "$work/shards.textproto"
 sed 's/wrong secret/wrong turn/' "$work/small.textproto" >"$work/unknown.textproto"
