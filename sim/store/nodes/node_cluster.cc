@@ -47,6 +47,7 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
       programs_(std::move(programs)),
       history_(static_cast<uint32_t>(world_.objects.size())),
       replicas_(std::make_unique<NodeReplicas>(this, world_)) {
+  hash_.CoverContents();
   options_.server.has_limited_users = true;
   for (uint32_t i = 1; i <= world_.nodes; ++i) AddStation(AddNode(), "n" + std::to_string(i));
   for (const NodeId node : nodes()) {

@@ -17,6 +17,7 @@ namespace paxosstore::sim {
 World::World(uint64_t seed, WorldOptions options, paxsim::SimSetup setup)
     : Sim(seed, options.link, options.disk, std::move(setup)),
       ObservedCluster(&judge_, std::move(options)) {
+  hash_.CoverContents();
   for (uint32_t i = 1; i <= world_options_.nodes; ++i) AddNode();
 
   if (world_options_.between_regions > Duration()) SeparateRegions();
@@ -77,6 +78,7 @@ Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
   const auto& message = static_cast<const Message&>(*frame);
   std::string bytes;
   bytes_.Encode(message, &bytes);
+  hash_.MixContents(queue_.running(), bytes);
   if (corrupt) {
     const uint64_t bit = number.value() * 0x9E3779B97F4A7C15 % (bytes.size() * 8);
     bytes[bit / 8] = static_cast<char>(bytes[bit / 8] ^ 1 << bit % 8);

@@ -17,6 +17,14 @@ printf 'faults { crashes { every: "100ms" } }\nphases { faults: "1s" grace: "500
 expect VerbosePrintsFaults 0 's fault: (crash|kill process)' run "$work/crashing.textproto" --verbose
 expect VerbosePrintsStartsAndEnds 0 'n[123] (loses power|is killed|starts)' run "$work/crashing.textproto" --verbose
 expect VerbosePrintsAnswers 0 's answer: c[0-9]+#' run "$work/short.textproto" --verbose
+hash_of_a_write() { # LEVEL VALUE
+  echo "level: '$1' operation { client: 1 number: 1 at: '300ms' object: 'k1' command: 'set k1 $2' }
+    workload { tagged_of_ten: 0 } $(<"$work/short.textproto")" >"$work/write.textproto"
+  "$paxsim" run "$work/write.textproto" | grep -o 'hash .*'
+}
+for level in shards nodes; do
+  holds "TheHashCoversValuesOf${level^}" test "$(hash_of_a_write $level a)" != "$(hash_of_a_write $level b)"
+done
 expect DeterminismIsChecked 0 'deterministic: an equal trace' run "$work/short.textproto" --check-determinism
 expect TheFirstDifferenceIsNamed 1 'NOT deterministic: .* in another process; item [0-9]+ differs: [0-9]+ns .*, equal in both: ' run contention --seed 10 --bug HashOrderDecides --until 1s --check-determinism
 expect AnotherBuildIsAsked 0 'deterministic: an equal trace' run "$work/short.textproto" --check-determinism --rerun-with "$paxsim"
