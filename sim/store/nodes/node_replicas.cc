@@ -65,8 +65,10 @@ class NodeReplicas::Folder final : public ObservedReplica {
   }
 
   void OnOpening(const storage::StoreOptions& options) {
-    const std::optional<uint64_t> found = SaltOnDisk();
-    const uint64_t salt = found.value_or(options.salt);
+    // The operator, or the stale directory of another shard, may make an intact store distrust its
+    // votes.
+    if (options.memory_lost && !has_found_itself_stale_) OnReplaced();
+    const uint64_t salt = SaltOnDisk().value_or(options.salt);
     const uint32_t number = disk_numbers_.try_emplace(salt, disk_number()).first->second;
     if (salt != salt_) FollowLog(salt);
     const DiskCounters before = std::exchange(counters_, disk().counters());
@@ -81,6 +83,23 @@ class NodeReplicas::Folder final : public ObservedReplica {
     }
   }
 
+  // After a loss, the decoding of the platter continues where the store says. But a whole node
+  // hears of a sync a moment late, so the next records may be durable already.
+  absl::Status OnOpened() override {
+    const absl::Status status = ObservedReplica::OnOpened();
+    if (generations().announced) return status;
+    for (const std::string& path : disk().DurableNames()) {
+      if (IsOfLog(path))
+        OnDurablePath(path, 0, *disk().DurableContents(path, 0, *disk().DurableSize(path)));
+    }
+    return status;
+  }
+
+  void OnStopped(const absl::Status& status, bool refused) override {
+    has_found_itself_stale_ |= absl::IsAborted(status);
+    ObservedReplica::OnStopped(status, refused);
+  }
+
   void OnAnnounced() override {
     const Aside aside;
     ObservedReplica::OnAnnounced();
@@ -92,11 +111,15 @@ class NodeReplicas::Folder final : public ObservedReplica {
   const Network* network = nullptr;  // null unless running()
 
  private:
+  bool IsOfLog(std::string_view path) const {
+    return path.starts_with(folder_) &&
+           storage::ParseSlotName(path.substr(folder_.size())).has_value();
+  }
+
   // Returns the salt of the log in the page cache, or nullopt if there is no log.
   std::optional<uint64_t> SaltOnDisk() const {
     for (const auto& [path, file] : disk().directory().cached()) {
-      if (!path.starts_with(folder_) || !storage::ParseSlotName(path.substr(folder_.size())))
-        continue;
+      if (!IsOfLog(path)) continue;
       std::string bytes;
       file->Read(0, std::min<uint64_t>(file->size(), storage::kHeaderBytes), &bytes);
       if (const auto header = storage::DecodeSlotHeader(bytes))
@@ -106,6 +129,7 @@ class NodeReplicas::Folder final : public ObservedReplica {
   }
 
   bool is_old_copy_ = false;
+  bool has_found_itself_stale_ = false;
   DiskCounters counters_;                      // as of the last start
   std::map<uint64_t, uint32_t> disk_numbers_;  // by the salt of the log
 };

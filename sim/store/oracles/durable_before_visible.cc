@@ -88,6 +88,11 @@ class DurableClaims final : public Oracle {
                    ", which its disk does not hold: it holds " + ToString(stored.configuration.id));
   }
 
+  // A reply that waits for a sync may still have the id, when the platter has already dropped it.
+  void OnNewReplica(ObservedReplica& self) override {
+    former_blank_[self] = self.StoredGenerations().value_or(Generations()).blank;
+  }
+
   void OnDeleted(ObservedReplica& self) override { used_[self] = {}; }
 
   // A node that has deleted its replica must still know where the shard has gone.
@@ -126,7 +131,7 @@ class DurableClaims final : public Oracle {
       CheckStored(self, "a takeover",
                   [id](const Generations& stored) { return stored.taken_over >= id; });
     } else if (const auto* rejoin = std::get_if<RejoinReply>(&message.body)) {
-      if (rejoin->blank == 0) return;
+      if (rejoin->blank == 0 || rejoin->blank == former_blank_[self]) return;
       CheckStored(self, "the id of its empty disk",
                   [&](const Generations& stored) { return stored.blank == rejoin->blank; });
     }
@@ -141,6 +146,8 @@ class DurableClaims final : public Oracle {
   }
 
   PerReplica<ConfigurationId> used_;  // the last configuration that each store has used
+  PerReplica<uint64_t>
+      former_blank_;  // the id on the platter of an empty disk when it began to vote
 };
 STORE_ORACLE_PART(DurableClaims, "durable before visible");
 

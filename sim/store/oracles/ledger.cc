@@ -118,7 +118,11 @@ ObjectTrack& Ledger::Of(std::string_view object) {
   } else if (const ObjectTrack* inherited = DefaultOf(added.slot)) {
     added.entries = inherited->entries;
     added.nodes = inherited->nodes;
-    for (NodeTrack& node : added.nodes) node.recorded = false;
+    for (NodeTrack& node : added.nodes) {
+      node.recorded = false;
+      // Only the platters are inherited. A node may have loaded the object at an earlier state.
+      node.known_chosen = node.memory_entry = 0;
+    }
   }
   if (replicas_of_) {
     added.members = replicas_of_(object);

@@ -3,6 +3,7 @@
 // the request.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "core/model/command_table.h"
 #include "core/model/limits.h"
@@ -29,11 +30,17 @@ class SizeLimit final : public Oracle {
   static constexpr Needs kNeeds = Needs::kThisBuild;
   using Oracle::Oracle;
 
+  void OnProposing(const Value& value, const Request& request,
+                   const std::vector<model::Reply>&) override {
+    if (active_ && request.restores) restoring_.insert(value.id);
+  }
+
   void OnChosen(NodeId, const ObjectTrack& object, EntryId entry, const Value& value) override {
     if (!active_) return;
     std::map<EntryId, uint64_t>& entries = bytes_[object.name];
     const uint64_t bytes = entries[entry] = value.payload.size() + value.effects.size();
-    if (bytes <= bytes_max_) return;
+    if (bytes <= bytes_max_ * (restoring_.contains(value.id) ? model::kRestoreSizeFactor : 1))
+      return;
     const auto before = entries.find(entry.Previous());
     if (before == entries.end() ? entry == EntryId(1) : before->second <= bytes_max_) {
       Fail(object.name + " has grown to " + std::to_string(bytes) + " bytes at entry " +
@@ -74,6 +81,7 @@ class SizeLimit final : public Oracle {
   std::map<std::string, std::map<EntryId, uint64_t>, std::less<>> bytes_;
   // For each open write, by ticket: the newest entry at its arrival, and its size in bytes.
   std::map<uint64_t, std::pair<EntryId, uint64_t>> writes_;
+  std::set<ProposalId> restoring_;  // the values that load a backup, and so may be larger
 };
 STORE_ORACLE(SizeLimit, "size limit",
              "No log entry grows beyond the size limit, and no write is refused as too large for a "
