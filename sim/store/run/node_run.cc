@@ -13,6 +13,8 @@
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/procedures.h"
+#include "sim/store/oracles/convergence.h"
+#include "sim/store/run/background_times.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario_run.h"
@@ -91,6 +93,7 @@ class NodeRun final : public ScenarioRun {
   void Stop() override {
     clients_->Stop();
     AwaitClients();
+    Converge();
   }
   void AddPhases() override;
   ClientCounters client_counters() override {
@@ -112,6 +115,7 @@ class NodeRun final : public ScenarioRun {
   void Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending);
   void AwaitProcedures();
   void AwaitClients();
+  void Converge();
 
   NodeCluster cluster_;
   const std::unique_ptr<NodeRecorder> recorder_;  // null unless the run is recorded
@@ -202,6 +206,15 @@ void NodeRun::AwaitClients() {
     if (clients_->idle()) return std::nullopt;
     return clients_->DescribeOpenOperation();
   });
+}
+
+// This comes before the final reads, which would repair the replicas.
+void NodeRun::Converge() {
+  NodeReplicas& replicas = cluster_.replicas();
+  const Duration limit =
+      std::max(scenario_.convergence_max, BackgroundTimesOf(replicas).Convergence());
+  cluster_.Await(kConvergenceName, limit, Milliseconds(250),
+                 [&] { return replicas.FindDivergence().value_or(""); });
 }
 
 void NodeRun::Start() {
