@@ -191,20 +191,23 @@ std::vector<FaultFamily> PowerCuts() {
   return {Crashes(kOften), CrashesAt(milestones::kCallsIo, kOften), SlowDisks({Seconds(1)})};
 }
 
-PAXSIM_TEST(LevelDb, LosesWritesBeforeASyncWrite,
-            {.seeds = 300, .disk = DiskProfile::kExt4, .expect_failure = kKeepsEarlier}) {
+PAXSIM_TEST(
+    LevelDb, LosesWritesBeforeASyncWrite,
+    {.seeds = 300, .thorough = true, .disk = DiskProfile::kExt4, .expect_failure = kKeepsEarlier}) {
   WriteAndCrash(sim, 4, PowerCuts());
 }
 
 PAXSIM_TEST(LevelDb, DoesNotOpen,
             {.seeds = 300,
+             .thorough = true,
              .continue_past = {kKeepsSynced, kKeepsEarlier},
              .expect_failure = "CURRENT points to a non-existent file"}) {
   WriteAndCrash(sim, 4, PowerCuts());
 }
 
 // The control: on ext4, LevelDB keeps its promises if every write is a sync write.
-PAXSIM_TEST(LevelDb, KeepsSyncWritesOnExt4, {.seeds = 100, .disk = DiskProfile::kExt4}) {
+PAXSIM_TEST(LevelDb, KeepsSyncWritesOnExt4,
+            {.seeds = 100, .thorough = true, .disk = DiskProfile::kExt4}) {
   WriteAndCrash(sim, 1, PowerCuts());
 }
 

@@ -350,6 +350,7 @@ class Cluster {
 // Returns options for a slow network and slow disks. The run continues past the `known` failures.
 Options Slow(uint64_t seeds, std::string expected, std::vector<std::string> known = {}) {
   return {.seeds = seeds,
+          .thorough = true,
           .ordered_links = true,
           .link_latency = {Milliseconds(1), Milliseconds(100), {}, {}},
           .sync_latency = {Milliseconds(1), Milliseconds(15), {}, {}},
@@ -384,7 +385,7 @@ PAXSIM_TEST(Libraft, CrashInMembershipRollback,
 }
 
 // The control has fast links and disks, and its faults cause few elections.
-PAXSIM_TEST(Libraft, SurvivesMildFaults, {.seeds = 50, .ordered_links = true}) {
+PAXSIM_TEST(Libraft, SurvivesMildFaults, {.seeds = 50, .thorough = true, .ordered_links = true}) {
   Cluster cluster(sim, 3, /*snapshot_every=*/16);
   const FaultRate brief{Seconds(3), Milliseconds(50), Milliseconds(300)};
   const FaultRate outages_of_n1{Seconds(6), Seconds(4), Seconds(5), {}, {}, /*nodes=*/1};

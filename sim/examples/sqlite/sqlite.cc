@@ -37,9 +37,7 @@ void EnterCall() {
 }
 
 bool SyncDirectory() {
-  return Caller()
-      .Await<absl::Status>([](auto done) { Caller().disk().SyncDirectory(std::move(done)); })
-      .ok();
+  return Caller().Await<absl::Status>([](auto done) { Caller().disk().SyncDirectory(done); }).ok();
 }
 
 class VfsFile;
@@ -321,9 +319,8 @@ class Connection {
     const Rows problems = Query("PRAGMA integrity_check(1)").value_or(Rows{"no answer"});
     if (problems != Rows{"ok"}) return Sim::Current()->Fail(kIntact, problems.at(0));
     std::set<int> lost = acknowledged;
-    for (const std::string& id : Query("SELECT id FROM t").value_or(Rows())) {
+    for (const std::string& id : Query("SELECT id FROM t").value_or(Rows()))
       lost.erase(std::stoi(id));
-    }
     if (!lost.empty()) Sim::Current()->Fail(kDurable, "row " + Show(*lost.begin()) + " is lost");
   }
 
@@ -371,28 +368,31 @@ void AddCrashes(Sim& sim) {
   sim.Faults({Crashes(kRate), CrashesAt(milestones::kCallsIo, kRate)}, Seconds(2));
 }
 
-PAXSIM_TEST(Sqlite, WalResetCorruptsTheDatabase, {.seeds = 2000, .expect_failure = kIntact}) {
+PAXSIM_TEST(Sqlite, WalResetCorruptsTheDatabase,
+            {.seeds = 2000, .thorough = true, .expect_failure = kIntact}) {
   sim.Faults({}, Seconds(0));  // The run has only the phase without faults.
   RunWorkload(sim, 3, "PRAGMA synchronous=NORMAL; PRAGMA journal_mode=WAL");
 }
 
-PAXSIM_TEST(Sqlite, JournalSurvivesPowerCuts, {.seeds = 50}) {
+PAXSIM_TEST(Sqlite, JournalSurvivesPowerCuts, {.seeds = 50, .thorough = true}) {
   AddCrashes(sim);
   RunWorkload(sim, 2, "PRAGMA synchronous=EXTRA; PRAGMA journal_mode=DELETE");
 }
 
 // This control has one connection, because a second one would trigger the WAL-reset bug.
-PAXSIM_TEST(Sqlite, WalSurvivesPowerCuts, {.seeds = 50}) {
+PAXSIM_TEST(Sqlite, WalSurvivesPowerCuts, {.seeds = 50, .thorough = true}) {
   AddCrashes(sim);
   RunWorkload(sim, 1, "PRAGMA synchronous=EXTRA; PRAGMA journal_mode=WAL");
 }
 
-PAXSIM_TEST(Sqlite, JournalWithoutSyncsIsCorrupted, {.seeds = 50, .expect_failure = kIntact}) {
+PAXSIM_TEST(Sqlite, JournalWithoutSyncsIsCorrupted,
+            {.seeds = 50, .thorough = true, .expect_failure = kIntact}) {
   AddCrashes(sim);
   RunWorkload(sim, 2, "PRAGMA synchronous=OFF; PRAGMA journal_mode=DELETE");
 }
 
-PAXSIM_TEST(Sqlite, WalWithoutSyncsLosesCommits, {.seeds = 50, .expect_failure = kDurable}) {
+PAXSIM_TEST(Sqlite, WalWithoutSyncsLosesCommits,
+            {.seeds = 50, .thorough = true, .expect_failure = kDurable}) {
   AddCrashes(sim);
   RunWorkload(sim, 1, "PRAGMA synchronous=OFF; PRAGMA journal_mode=WAL");
 }

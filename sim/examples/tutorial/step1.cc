@@ -19,7 +19,7 @@ static void Replica(Node& node) {
   });
 }
 
-PAXSIM_TEST(Tutorial, Step1, {.seeds = 1000}) {
+PAXSIM_TEST(Tutorial, Step1, {.seeds = 1000, .thorough = true}) {
   sim.Nodes(3, Replica);
   auto& history = sim.Linearizable<Register>();
   sim.Clients(3, [&](Client& client) {  // This is one operation of a client.

@@ -101,7 +101,7 @@ class Tutorial(unittest.TestCase):
     def test_a_failure_names_the_commit_of_the_user_and_can_be_explained_and_debugged(self):
         commit = run("git rev-parse --short=7 HEAD", "source/tutorial").strip()
         self.assertIn(f"tutorial (commit {commit}), with paxsim", run("./tutorial --version", "tutorial"))
-        run("./tutorial shrink Tutorial.Step1 --seed 42 --out small.json", "tutorial")
+        run("./tutorial shrink Tutorial.Step1 --seed 272 --out small.json", "tutorial")
         self.assertEqual(json.loads(read(f"{TOP}/tutorial/small.json"))["commit"], commit)
         self.assertIn("> failing", run("./tutorial why small.json", "tutorial"))
         self.assertIn("Stopped at the violation", run("./tutorial debug small.json --batch", "tutorial"))
@@ -126,7 +126,7 @@ class Tutorial(unittest.TestCase):
 
     def test_shards_of_a_campaign_merge_into_one_report(self):
         for shard in (1, 2):
-            run(f"./tutorial campaign Tutorial.Step1 --seeds 100 --shard {shard}/2 --out shards", "tutorial", expect=None)
+            run(f"./tutorial campaign Tutorial.Step1 --first-seed 201 --seeds 100 --shard {shard}/2 --out shards", "tutorial", expect=None)
         run("./tutorial merge shards", "tutorial", expect=1)
         self.assertIn("linearizability", json.dumps(json.loads(read(f"{TOP}/tutorial/shards/summary.json"))))
         self.assertTrue(xml.parse(f"{TOP}/tutorial/shards/junit.xml").findall(".//failure"))

@@ -18,7 +18,9 @@ void DoNothing(Node&) {}
 // Expects that the first seeds of `body` fail with `text`, and only with Options::thorough.
 void ExpectFound(const SimBody& body, const std::string& text) {
   EXPECT_EQ(SearchSeeds(TestCase("test", body, kAsVersion1)), "");
-  EXPECT_THAT(SearchSeeds(TestCase("test", body, kThorough)), HasSubstr(text));
+  const std::string first = FailureOf(body, kThorough);  // SearchSeeds would also shrink it.
+  EXPECT_THAT(first.empty() ? SearchSeeds(TestCase("test", body, kThorough)) : first,
+              HasSubstr(text));
 }
 
 // Expects that some seeds of `body` fail, and only with Options::thorough.

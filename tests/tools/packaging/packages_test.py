@@ -184,7 +184,7 @@ class Packages(unittest.TestCase):
         machine.apt("update")
         # With /bin first in the PATH, CMake finds the library through the symbolic link /lib.
         machine.run("PATH=/bin:$PATH\n" + guide("The simulator")[0], online=True)
-        self.assertIn("lineariz", machine.run("tutorial/tutorial run Tutorial.Step1 --seed 42", code=1))
+        self.assertIn("lineariz", machine.run("tutorial/tutorial run Tutorial.Step1 --seed 272", code=1))
         machine.apt("purge libpaxsim-dev")
         self.assertEqual(machine.run("find /usr -name '*paxsim*'"), "")
 
