@@ -115,7 +115,10 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
   OnMembers();
   // A replica that has lost its list of members may find more damage before it learns that it is
   // one of them. The loss that it still has to announce covers that damage too.
-  if (!takes_part_ && !members.generations->announced) core.seam.store->SetHooks(StoreHooks());
+  if (!takes_part_ && !members.generations->announced) {
+    SOMETIMES_IF(members.generations->blank == 0, kRepairAllowedBeforeJoining);
+    core.seam.store->SetHooks(StoreHooks());
+  }
   reconfiguration.Start();
 }
 

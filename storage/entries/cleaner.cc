@@ -138,7 +138,6 @@ absl::Status Cleaner::CopySome(uint64_t step) {
 // at once, since it is rare.
 absl::Status Cleaner::CopyByObject() {
   SOMETIMES(kCleanerMended);
-  SOMETIMES_IF(!mend_, kCleanedDamageBeforeJoining);
   const SegmentNumber segment = log_->segments().front().number;
   DECISION(kWholeNode, "cleans the damaged log segment {} object by object", segment);
   const auto is_in_segment = [&](const KeptEntry& kept) { return kept.at.segment == segment; };

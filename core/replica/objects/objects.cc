@@ -125,9 +125,10 @@ void Objects::EndTurn() {
   const uint64_t objects_max = keep - std::min(rows.size(), keep / 2);
   const uint64_t object_bytes_max = keep_bytes - std::min(rows.bytes(), keep_bytes / 2);
   resident_.Shrink(objects_max, object_bytes_max, [this](Object& object) {
-    if (core_->failed || forms.SaveInRow(object)) return;
-    DECISION(object.name, "evicts the object from memory at entry {}", object.log().chosen());
+    if (core_->failed) return;
     SOMETIMES_IF(IsLinked<NoticeTag>(object), kNoticeSentOnEviction);
+    if (forms.SaveInRow(object)) return;
+    DECISION(object.name, "evicts the object from memory at entry {}", object.log().chosen());
     // A replica that has lost its disk learns of a new object only from this notice.
     notices_.Send(object);
     if (!object.log().needs_mark()) return;
