@@ -13,6 +13,7 @@ namespace paxosstore::sim {
 struct FaultTargets {
   Simulation& simulation;
   StoreInjector& injector;  // A handler may build its fault from others with Injector::Begin.
+  Health& health;           // The oracles for delays learn from this which nodes are faulty.
 };
 
 struct ShardTargets : FaultTargets {

@@ -27,14 +27,15 @@ void RegisterHandlers(auto& targets, auto FaultKindRow::*of_level) {
 
 StoreInjector::StoreInjector(World* world, FaultPlan plan)
     : Injector(world, std::move(plan)),
-      shards_(new ShardTargets{{*world, *this}, *world}),
+      shards_(new ShardTargets{{*world, *this, world->health()}, *world}),
       diagnosis_(new Diagnosis(world)) {
   RegisterHandlers(*shards_, &FaultKindRow::shards);
 }
 
 StoreInjector::StoreInjector(OperatorDesk* desk, Procedures* procedures, FaultPlan plan)
     : Injector(&desk->cluster(), std::move(plan)),
-      nodes_(new NodeTargets{{desk->cluster(), *this}, *desk, *procedures}),
+      nodes_(new NodeTargets{
+          {desk->cluster(), *this, desk->cluster().replicas().health()}, *desk, *procedures}),
       diagnosis_(new Diagnosis(&desk->cluster().replicas())) {
   RegisterHandlers(*nodes_, &FaultKindRow::nodes);
 }
