@@ -1,6 +1,7 @@
 #include "sim/store/clients/workload/command_maker.h"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <span>
 #include <utility>
@@ -60,7 +61,7 @@ std::vector<uint32_t> WeightsOf(const std::vector<CommandWeight>& mix, const Typ
 
 // Appends the smallest number that puts the name into `slot`. A slot is a CRC, which is linear, so
 // the search only has to hash the digits.
-std::string NameInSlot(const std::string& name, uint32_t slot) {
+std::string SearchNameInSlot(const std::string& name, uint32_t slot) {
   uint32_t number = 0;
   for (std::string padded = name + "-" + '\0';; padded += '\0') {
     const uint32_t wanted = slot ^ SlotOfObject(padded);
@@ -69,6 +70,14 @@ std::string NameInSlot(const std::string& name, uint32_t slot) {
       if (SlotOfObject(digits) == wanted) return name + "-" + digits;
     }
   }
+}
+
+// Caches the search, which takes thousands of steps and is the same for every client and run.
+const std::string& NameInSlot(const std::string& name, uint32_t slot) {
+  thread_local std::map<std::pair<std::string, uint32_t>, std::string> found;
+  const auto [entry, is_new] = found.try_emplace({name, slot});
+  if (is_new) entry->second = SearchNameInSlot(name, slot);
+  return entry->second;
 }
 
 // Parses `words`, a Redis command name and its arguments. REQUIRES: the command is valid.
