@@ -32,6 +32,7 @@ BAD = {
         ("core/a.cc", "#include <iostream>\n", 1),
         ("sim/a.cc", "#include <unordered_map>\n", 1),
         ("sim/a.cc", "#include <random>\n", 1),
+        ("sim/lib/runtime/a.cc", "#include <thread>\n", 1),
     ],
     "seam-call": [
         ("core/a.cc", "int f() {\n  return time(nullptr);\n}\n", 2),

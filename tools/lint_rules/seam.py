@@ -1,13 +1,16 @@
 """Checks that deterministic code uses threads, files, clocks, the environment and randomness only through
-core/runtime."""
+paxsim/runtime."""
 
 import re
 
 from lint_rules.tree import Finding
 
-# The rules cover core/ and storage/ (SEAM), except for the directory that calls the operating system (WORLD).
-SEAM = ("core", "storage")
-WORLD = ("storage/posix/",)
+# The rules cover core/, storage/ and the runtime that they share with the simulator (SEAM), except for the files that call
+# the operating system or serve only the command lines of programs (WORLD).
+SEAM = ("core", "storage", "sim/lib/runtime", "sim/include/paxsim/runtime")
+WORLD = ("storage/posix/", "sim/lib/runtime/standard_streams.cc", "sim/lib/runtime/command_line.cc",
+         "sim/include/paxsim/runtime/command_line.h", "sim/lib/runtime/progress_line.cc",
+         "sim/include/paxsim/runtime/progress_line.h")
 # The simulator may open files and measure time, but its randomness and iteration order must depend only on its seed.
 DETERMINISTIC = SEAM + ("sim",)
 
@@ -49,7 +52,7 @@ _FLOAT = re.compile(r"\b(float|double)\b")
 
 
 def _inside(path, folders):
-    return path.split("/", 1)[0] in folders and not path.startswith(WORLD)
+    return path.startswith(tuple(folder + "/" for folder in folders)) and not path.startswith(WORLD)
 
 
 class ForbiddenInclude:
@@ -107,7 +110,8 @@ class FloatingPoint:
 class TestSwitch:
     name = "test-switch"
     about = "the node and paxosctl cannot switch on a planted bug or a buggify point"
-    _macros = ("core/base/planted_bug.h", "core/base/planted_bug.cc", "core/base/buggify.h", "core/base/sometimes.h")
+    _macros = ("core/base/planted_bug.h", "core/base/planted_bug.cc", "core/base/buggify.h", "core/base/sometimes.h",
+               "sim/include/paxsim/runtime/hooks.h")
 
     def check(self, tree):
         for path in tree.cpp(*SEAM, "net", "tools/paxosctl", "tools/paxosstored"):
