@@ -41,6 +41,15 @@ std::vector<fs::path> SubfoldersOf(const fs::path& folder) {
   return subfolders;
 }
 
+// Replaces the names that some oracles had in release 1.0.0, so that its scenario files still load.
+void UpdateOracleNames(std::vector<std::string>* names) {
+  for (std::string& name : *names) {
+    if (name == "pipelined commands run in order") name = "pipelines keep their order";
+    if (name == "watch sees every change") name = "WATCH isolates";
+    if (name == "scans are complete and end") name = "listings are complete";
+  }
+}
+
 }  // namespace
 
 absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::string& file,
@@ -50,6 +59,7 @@ absl::StatusOr<sim::Scenario> ParseScenario(std::string_view text, const std::st
   scenario.name = fs::path(file).stem().string();
   RETURN_IF_ERROR(settings::ReadFields(text, file, &message, [&](const FieldReader& in) {
     BindScenario(in, &scenario);
+    UpdateOracleNames(&scenario.may_fail);
     LoadLuaProgram(in, fs::path(file).parent_path().string(), &scenario);
     if (!is_stored) RejectInertParts(in, scenario);
   }));

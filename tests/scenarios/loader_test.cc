@@ -106,6 +106,12 @@ TEST(Loader, APartThatCanHaveNoEffectIsAnErrorWithFileAndLine) {
   EXPECT_EQ(ErrorOf("may_fail: 'procedures end'"), "no error");
 }
 
+TEST(Loader, AcceptsTheFormerNamesOfOracles) {
+  EXPECT_EQ(ErrorOf("may_fail: 'pipelined commands run in order'"), "no error");
+  EXPECT_EQ(ErrorOf("may_fail: 'watch sees every change'"), "no error");
+  EXPECT_EQ(ErrorOf("may_fail: 'scans are complete and end'"), "no error");
+}
+
 TEST(Loader, AFaultThatHasNoTimeToStartIsAnError) {
   for (const char* text : {"faults { crashes { every: '1s' from: '20s' } }",
                            "faults { crashes { every: '1s' from: '2s' until: '1s' } }",
