@@ -23,6 +23,22 @@ expect ABugOfTheNodeIsShrunk 0 . shrink "$work/small.textproto" --seed 1 --bug W
   $(short_or_nightly '--time 2s' '')
 expect AndReplayed 1 'bit for bit' replay "$work/small.failure.json"
 
+cat >"$work/crash.textproto" <<'END'
+level: "nodes"
+repair: true
+workload { clients: 4 think: "20ms" mix: ["get 4", "set/px 2"] }
+event { at: "600ms" crash: 1 }
+event { at: "3s" start: 1 }
+phases { faults: "4s" grace: "500ms" calm: "200ms" }
+END
+expect TheOraclesOfReplicasAcceptACrash 0 '^passed' run "$work/crash.textproto"
+expect VotesAreJudged 1 'FAILED: one chosen value' run "$work/crash.textproto" --bug UnanimousByMajority
+expect PlattersAreJudged 1 'FAILED: durable before visible' run "$work/crash.textproto" --bug PromiseNotSynced
+expect ClaimsAreJudged 1 'FAILED: reads have a quorum' run "$work/crash.textproto" --bug ReadRoundReused
+expect StoresAreJudged 1 'FAILED: the log returns' run "$work/crash.textproto" --bug KeptIsTheNext
+expect DelaysAreJudged 1 'FAILED: no gap' run "$work/crash.textproto" --bug WritesAskFewest
+expect ReplicasAreCompared 1 'FAILED: replicas converge' run "$work/crash.textproto" --bug ExpiredOnlyIfAsked
+
 cat >"$work/copies.textproto" <<'END'
 level: "nodes"
 repair: true
