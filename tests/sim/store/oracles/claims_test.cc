@@ -80,7 +80,7 @@ class ClaimsTest : public testing::Test {
     Send(node, n1, MembersNotice{newest_, /*taken_over=*/true});
   }
   void ClaimTakeover(NodeId node) {
-    cluster_[node].RecordOpened({});
+    cluster_[node].RecordOpened(cluster_[node].stored);
     cluster_[node].OnMembers(newest_);
     for (const NodeId other : {n1, n2}) EndList(other, node);
     Generations now;
