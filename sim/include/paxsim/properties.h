@@ -200,12 +200,12 @@ auto WithFaults(Generate generate, const FaultSpace& space) {
           any_wait = AnyDuration(Milliseconds(1), space.lasts_max * 2)](const auto& model) {
     using Pointer = typename decltype(generate(model))::ValueType;
     using Model = typename Pointer::element_type::Model;
-    using System = typename Pointer::element_type::Sut;
+    using Sut = typename Pointer::element_type::Sut;
     const auto inject = [](const Fault& fault) -> Pointer {
-      return std::make_shared<FaultCommand<Model, System>>(fault);
+      return std::make_shared<FaultCommand<Model, Sut>>(fault);
     };
     const auto wait = [](Duration length) -> Pointer {
-      return std::make_shared<WaitCommand<Model, System>>(length);
+      return std::make_shared<WaitCommand<Model, Sut>>(length);
     };
     return rc::gen::weightedOneOf<Pointer>({{4, generate(model)},
                                             {1, rc::gen::map(any_fault, inject)},

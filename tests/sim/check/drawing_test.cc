@@ -12,7 +12,9 @@
 namespace paxsim {
 namespace {
 
-std::string Draw(std::vector<Bar> bars) { return DrawTimeLine(Evidence{"", "", std::move(bars)}); }
+std::string DrawBars(std::vector<Bar> bars) {
+  return DrawTimeLine(Evidence{"", "", std::move(bars)});
+}
 
 std::vector<std::string> Lines(const std::string& drawing) {
   std::istringstream stream(drawing);
@@ -22,16 +24,16 @@ std::vector<std::string> Lines(const std::string& drawing) {
 }
 
 TEST(Drawing, BarsAreAlignedAndTheirOrderIsThatOfTheirEnds) {
-  EXPECT_EQ(Draw({{"p1", "write 1", {3, 70}},
-                  {"p12", "read: 1", {50, 80}},
-                  {"p1", "read: nil", {90, 91}}}),
+  EXPECT_EQ(DrawBars({{"p1", "write 1", {3, 70}},
+                      {"p12", "read: 1", {50, 80}},
+                      {"p1", "read: nil", {90, 91}}}),
             "  p1   write 1    |-----|\n"
             "  p12  read: 1       |-----|\n"
             "  p1   read: nil              |--|\n");
 }
 
 TEST(Drawing, WithoutAnAnswerABarIsDashedAndOpenBeyondAllOthers) {
-  EXPECT_EQ(Draw({{"1", "write 1", {0, Span::kNever}}, {"2", "read: 1", {1, 2}}}),
+  EXPECT_EQ(DrawBars({{"1", "write 1", {0, Span::kNever}}, {"2", "read: 1", {1, 2}}}),
             "  1  write 1  | - - - - ->\n"
             "  2  read: 1     |--|\n");
 }
@@ -50,7 +52,7 @@ TEST(Drawing, FortyOperationsFitInto120Columns) {
     nested.push_back({who, std::string(60, 'x'), {i, i % 7 == 0 ? Span::kNever : 100 - i}});
   }
   for (const std::vector<Bar>& bars : {apart, nested}) {
-    for (const std::string& line : Lines(Draw(bars))) {
+    for (const std::string& line : Lines(DrawBars(bars))) {
       EXPECT_LE(line.size(), 120u) << line;
       EXPECT_NE(line.find("xxx"), std::string::npos) << line;
       EXPECT_NE(line.find('|'), std::string::npos) << line;
@@ -59,8 +61,8 @@ TEST(Drawing, FortyOperationsFitInto120Columns) {
 }
 
 TEST(Drawing, BarsAreAlignedBehindTextsOfSeveralBytes) {
-  const std::vector<std::string> lines = Lines(
-      Draw({{"é", "値" + std::string(100, 'x'), {0, 1}}, {"e", std::string(103, 'x'), {2, 3}}}));
+  const std::vector<std::string> lines = Lines(DrawBars(
+      {{"é", "値" + std::string(100, 'x'), {0, 1}}, {"e", std::string(103, 'x'), {2, 3}}}));
   ASSERT_EQ(lines.size(), 2u);
   const auto characters = [](const std::string& line) {
     return ShownCharacters(line.substr(0, line.find('|'))).size();
@@ -69,10 +71,10 @@ TEST(Drawing, BarsAreAlignedBehindTextsOfSeveralBytes) {
 }
 
 TEST(Drawing, ALineBreakInAValueBreaksNoLine) {
-  EXPECT_EQ(Lines(Draw({{"1", "write a\nb", {0, 1}}})).size(), 1u);
+  EXPECT_EQ(Lines(DrawBars({{"1", "write a\nb", {0, 1}}})).size(), 1u);
 }
 
-TEST(Drawing, NothingIsDrawnOfNothing) { EXPECT_EQ(Draw({}), ""); }
+TEST(Drawing, NothingIsDrawnOfNothing) { EXPECT_EQ(DrawBars({}), ""); }
 
 bool Precedes(const Span& a, const Span& b) { return a.answered() && a.end < b.start; }
 
