@@ -14,8 +14,8 @@ namespace {
 
 constexpr uint64_t kSearchBudget = 2'000'000;
 
-// Returns true for the oracles that check the reports to the Oracles.
-bool OfTheWatch(std::string_view oracle) {
+// Returns true for the oracles whose failure is always about the newest report of a replica.
+bool JudgesReports(std::string_view oracle) {
   constexpr std::array<std::string_view, 7> kNames = {
       "one chosen value",     "chosen never forgotten", "durable before visible", "exactly once",
       "one value per ballot", "promises monotone",      "views within actual",
@@ -74,11 +74,11 @@ void FailureRecorder::Hear(const Report& report) {
 void FailureRecorder::Finish(const Failure& failure) {
   TracedFailure traced;
   traced.failure = failure;
-  // An oracle of the Oracles checks a report as soon as it arrives, so the last report is relevant
+  // Such an oracle checks a report as soon as it arrives, so the last report is relevant
   // only if it came in the failing event. Checks at the end of a run have no report.
   const bool told = last_.has_value() && heard_.event == failure.moment.event &&
                     heard_.time == failure.moment.time;
-  if (told && (OfTheWatch(failure.oracle) || failure.oracle == "check")) {
+  if (told && (JudgesReports(failure.oracle) || failure.oracle == "check")) {
     const ReportSubject subject = SubjectOf(*last_);
     traced.node = NodeOf(*last_);
     if (!subject.object.empty()) traced.object = book_->Number(subject.object);
