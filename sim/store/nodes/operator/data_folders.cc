@@ -31,6 +31,24 @@ std::vector<NodeId> MajorityAmong(const NodeCluster& cluster, std::vector<NodeId
   return members;
 }
 
+bool IsDamaged(NodeCluster& cluster, NodeId node) {
+  return cluster.computer(node).disk_model().damaged();
+}
+
+// A damaged directory may not count towards a majority, so this adds an intact member to `sources`
+// for each damaged one. Returns true if there was one.
+bool MakeUpForDamage(NodeCluster& cluster, std::vector<NodeId>& sources) {
+  const size_t damaged =
+      std::ranges::count_if(sources, [&](NodeId node) { return IsDamaged(cluster, node); });
+  const size_t needed = sources.size() + damaged;
+  for (const NodeId node : cluster.status().settled_members()) {
+    if (sources.size() < needed && std::ranges::count(sources, node) == 0 &&
+        !IsDamaged(cluster, node))
+      sources.push_back(node);
+  }
+  return damaged > 0;
+}
+
 // Appends the data directories of `nodes` to the command line `words`. The command gets copies from
 // one instant, which are what a kill of the nodes would leave.
 OperatorDesk::Invocation WithFolders(NodeCluster& cluster, std::vector<std::string> words,
@@ -45,8 +63,9 @@ OperatorDesk::Invocation WithFolders(NodeCluster& cluster, std::vector<std::stri
   return invocation;
 }
 
-// Returns true if the directories must be intact: no disk has had a fault, and no node has started
-// since the cluster had `starts` starts. All members but `stopped` must serve.
+// Returns true if the directories must be intact, except for injected damage: no write or sync has
+// failed, and no node has started since the cluster had `starts` starts. All members but `stopped`
+// must serve.
 bool AreFoldersIntact(NodeCluster& cluster, uint64_t starts, NodeId stopped = {}) {
   const DiskCounters counters = cluster.disk_counters();
   return cluster.starts() == starts && counters.failed_syncs == 0 && counters.refused_writes == 0 &&
@@ -117,7 +136,8 @@ void InspectFolder(OperatorDesk& desk, NodeId node) {
   if (!cluster.status().IsSettledMember(node)) return;
   const uint64_t starts = cluster.starts();
   const bool is_healthy = RunHealth(desk).code == 0;
-  const bool is_intact = is_healthy && AreFoldersIntact(cluster, starts);
+  const bool is_intact =
+      is_healthy && AreFoldersIntact(cluster, starts) && !IsDamaged(cluster, node);
   const OperatorDesk::Invocation folder = WithFolders(cluster, {}, {node});
   RandomStream random = desk.Draw("operator's inspection");
   std::vector<std::vector<std::string>> commands = {
@@ -142,11 +162,12 @@ void ExportFolders(OperatorDesk& desk) {
   NodeCluster& cluster = desk.cluster();
   const uint64_t starts = cluster.starts();
   const bool is_healthy = RunHealth(desk).code == 0;
-  const std::vector<NodeId> sources = MajorityAmong(cluster, RotatedMembers(desk));
+  std::vector<NodeId> sources = MajorityAmong(cluster, RotatedMembers(desk));
   const PlannedOperation planned(cluster);
   auto stopped = is_healthy ? MaybeStopOneOf(desk, sources) : std::nullopt;
   const KeyBatch keys = KeyBatch::Write(desk);
   const bool is_intact = AreFoldersIntact(cluster, starts, stopped ? stopped->first : NodeId());
+  MakeUpForDamage(cluster, sources);
   const OperatorDesk::Outcome outcome = desk.Run(WithFolders(cluster, {"export"}, sources));
   if (stopped.has_value()) EnableNode(desk, stopped->first, std::move(stopped->second));
   if (is_intact) JudgeExport(cluster, outcome, keys, is_healthy);
@@ -212,6 +233,7 @@ void RecoverNewCluster(OperatorDesk& desk) {
     }
   });
 
+  const bool may_be_incomplete = !has_majority || MakeUpForDamage(cluster, sources);
   if (has_majority)
     JudgeExport(cluster, desk.Run(WithFolders(cluster, {"export"}, sources)), keys,
                 /*is_healthy=*/true);
@@ -235,9 +257,8 @@ void RecoverNewCluster(OperatorDesk& desk) {
     std::erase_if(recover.files,
                   [](const auto& one) { return one.first.find("/lsm-") != std::string::npos; });
   const OperatorDesk::Outcome outcome = desk.Run(recover);
-  // The exit code 1 says that some data is incomplete, which the nodes cannot repair. A healthy
-  // cluster has none, but one directory alone may lack the newest elements of an object.
-  if (outcome.code != 0 && (outcome.code != 1 || has_majority))
+  // The exit code 1 says that a directory is damaged or lacks the newest elements of an object.
+  if (outcome.code != 0 && !(outcome.code == 1 && may_be_incomplete))
     return cluster.judge().Fail(kCommandsSucceedName, "`recover` ends with " + Describe(outcome));
   const FileTree interrupted = RunAndKill(desk, recover, outcome).files;
 
