@@ -340,7 +340,11 @@ void SimDirectory::Apply(const Operation& op, Names* names) {
     return;
   }
   if (op.kind == OpKind::kRename) {
-    std::erase_if(*names, [&op](const auto& entry) { return entry.second == op.file; });
+    // A file has at most one name. The old name usually sorts just behind the new one.
+    const auto is_file = [&op](const auto& entry) { return entry.second == op.file; };
+    auto old = std::find_if(names->lower_bound(op.name), names->end(), is_file);
+    if (old == names->end()) old = std::ranges::find_if(*names, is_file);
+    if (old != names->end()) names->erase(old);
   }
   (*names)[op.name] = op.file;
 }
