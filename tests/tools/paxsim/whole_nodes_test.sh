@@ -89,6 +89,21 @@ expect DamageIsRepaired 0 'All 6 runs passed' campaign "$work/damage.textproto" 
 expect DamageReachesTheDisk 0 'bits flipped.*writes lost.*writes misdirected.*rolled back.*files lost' run "$work/damage.textproto" --seed 3
 expect ALogThatIsCutAtDamageIsFound 1 'runs failed' campaign "$work/damage.textproto" --seeds 6 --canary 0 --jobs 1 --bug AttestedDamageCut
 
+cat >"$work/rot.textproto" <<'END'
+level: "nodes"
+repair: true
+storage_damage: true
+cluster { shards: 2 }
+disk { other_files_per_rot: 8 }
+store { segment_size: "64KiB" }
+workload { clients: 2 hashes_of_ten: 3 think: "20ms" }
+faults { bit_rot { every: "200ms" } }
+event { at: "1200ms" procedure { name: "export" node: 1 } }
+event { at: "1400ms" procedure { name: "recover" node: 1 } }
+phases { faults: "2s" grace: "500ms" calm: "200ms" }
+END
+expect ADamagedDirectoryIsExportedWithTwoIntactOnes 0 'export /work/data-. /work/data-. /work/data-.: exit code 0' run "$work/rot.textproto" --verbose
+
 cat >"$work/majority.textproto" <<'END'
 level: "nodes"
 repair: true
