@@ -5,10 +5,12 @@
 
 #include <climits>
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "core/base/check.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/decision.h"
@@ -20,6 +22,18 @@ namespace {
 
 constexpr int kZstdLevel = 1;
 
+// Each thread keeps its contexts, because creating one takes longer than a small block does.
+struct ZstdContexts {
+  ZstdContexts() { CHECK(compress != nullptr && decompress != nullptr); }
+  std::unique_ptr<ZSTD_CCtx, size_t (*)(ZSTD_CCtx*)> compress{ZSTD_createCCtx(), ZSTD_freeCCtx};
+  std::unique_ptr<ZSTD_DCtx, size_t (*)(ZSTD_DCtx*)> decompress{ZSTD_createDCtx(), ZSTD_freeDCtx};
+};
+
+ZstdContexts& Zstd() {
+  thread_local ZstdContexts contexts;
+  return contexts;
+}
+
 // The number of bytes written to `out`; 0 if they do not fit.
 size_t CompressInto(LsmCompression compression, std::string_view raw, std::string& out) {
   if (compression == LsmCompression::kLz4) {
@@ -27,7 +41,8 @@ size_t CompressInto(LsmCompression compression, std::string_view raw, std::strin
                                              static_cast<int>(out.size()));
     return written > 0 ? static_cast<size_t>(written) : 0;
   }
-  const size_t written = ZSTD_compress(out.data(), out.size(), raw.data(), raw.size(), kZstdLevel);
+  const size_t written = ZSTD_compressCCtx(Zstd().compress.get(), out.data(), out.size(),
+                                           raw.data(), raw.size(), kZstdLevel);
   return ZSTD_isError(written) != 0 ? 0 : written;
 }
 
@@ -58,7 +73,8 @@ std::optional<std::string> Decompress(LsmCompression compression, std::string_vi
     if (result < 0) return std::nullopt;
     written = static_cast<size_t>(result);
   } else {
-    written = ZSTD_decompress(out.data(), out.size(), stored.data(), stored.size());
+    written = ZSTD_decompressDCtx(Zstd().decompress.get(), out.data(), out.size(), stored.data(),
+                                  stored.size());
     if (ZSTD_isError(written) != 0) return std::nullopt;
   }
   if (written != raw_length) return std::nullopt;
