@@ -30,7 +30,8 @@ void DrawNodeOptions(RandomStream& random, Scenario* scenario) {
   if (random.Below(3) == 0) node.socket_buffer_bytes = uint64_t{512} << random.Below(6);
   // A connection carries one buffer in each round trip. The limits on the time of a recovery or a
   // backup assume about a megabyte a second, which is one byte a microsecond.
-  const Duration round_trip = (world.link.latency.base + world.between_regions) * 2;
+  const Duration round_trip =
+      (world.link.latency.base + world.link.latency.jitter / 2 + world.between_regions) * 2;
   node.socket_buffer_bytes =
       std::max(node.socket_buffer_bytes, static_cast<uint64_t>(round_trip.ns / Microseconds(1).ns));
 }
