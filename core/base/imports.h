@@ -1,5 +1,5 @@
-// The basic types that the store shares with the simulator library. Their headers have the
-// contracts.
+// This header imports the basic types that the store shares with the simulator library. The
+// included headers document them.
 #ifndef PAXOSSTORE_CORE_BASE_IMPORTS_H_
 #define PAXOSSTORE_CORE_BASE_IMPORTS_H_
 

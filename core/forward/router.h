@@ -31,7 +31,7 @@ class Router final : public ShardService {
     Network* network;
     Random* random;
     Disk* disk;
-    // If this is set, it sees each request of a client first, and may wrap its callback.
+    // This optional hook is called first for each client request, and may wrap its callback.
     std::function<void(const Request&, ResultFn*)> on_submit = nullptr;
   };
   Router(Route route, Context context, const ShardOptions& options, ReplicaLifecycle::Hooks hooks);

@@ -225,7 +225,7 @@ uint64_t ObjectLog::PendingBytes() const {
   return std::max(size(pending_.actual().value), attempting() ? size(attempt_->value) : 0);
 }
 
-// --- Messages that arrive
+// --- Incoming messages
 
 void ObjectLog::Receive(NodeId from, const PaxosMessage& message, Effects& fx) {
   if (message.chosen.has_value() && !ReceiveChosen(*message.chosen, fx)) {
@@ -503,7 +503,7 @@ EntryRecord ObjectLog::ChosenMark() {
   return record;
 }
 
-// --- Messages that leave
+// --- Outgoing messages
 
 bool ObjectLog::OwesAnswer(ReplicaIndex to, const SentState& their_view) const {
   const AcceptorState& mine = pending_.durable();

@@ -22,8 +22,8 @@
 
 namespace paxosstore {
 
-// These are only declared, so that a new setting or counter recompiles only the code that uses
-// them.
+// These structs are only declared, so that a new setting or counter recompiles only the code that
+// uses them.
 struct ShardOptions;
 struct ShardStats;
 

@@ -1,4 +1,4 @@
-// The command line and the progress line of a program. Their headers have the contracts.
+// This header imports the command-line parser and the progress line of the simulator library.
 #ifndef PAXOSSTORE_CORE_RUNTIME_CONSOLE_H_
 #define PAXOSSTORE_CORE_RUNTIME_CONSOLE_H_
 

@@ -1,4 +1,4 @@
-// The interfaces through which a shard reaches the outside world. Their headers have the contracts.
+// This header imports the interfaces through which a shard reaches the outside world.
 #ifndef PAXOSSTORE_CORE_RUNTIME_RUNTIME_H_
 #define PAXOSSTORE_CORE_RUNTIME_RUNTIME_H_
 

@@ -1,5 +1,5 @@
-// The interfaces through which a whole program reaches the outside world. Their headers have the
-// contracts.
+// The interfaces through which a whole program reaches the outside world. The included headers
+// document them.
 #ifndef PAXOSSTORE_CORE_RUNTIME_SYSTEM_H_
 #define PAXOSSTORE_CORE_RUNTIME_SYSTEM_H_
 

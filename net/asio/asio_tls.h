@@ -1,4 +1,4 @@
-// TlsContext and TlsSession (paxsim/runtime/tls.h) by OpenSSL, through Boost.Asio.
+// Implements TlsContext and TlsSession (paxsim/runtime/tls.h) with OpenSSL, through Boost.Asio.
 //
 // Sessions use TLS 1.2 or later, with forward secrecy and authenticated encryption. They are never
 // resumed or renegotiated, so each connection is verified against the current authorities.

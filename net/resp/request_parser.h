@@ -70,7 +70,7 @@ class RequestParser {
   size_t request_bytes_ = 0;
 };
 
-// Inline commands, as a person types them into a raw connection: `SET key "two words"`.
+// Parses an inline command, as a person types it into a raw connection: `SET key "two words"`.
 // Splits `line` (without its terminator) into words at whitespace. Double quotes may contain
 // whitespace and the escapes \n \r \t \b \a \xHH; single quotes allow only the escape \'. A closing
 // quote ends its word. Returns nullopt if a quote is not closed, or if the closing quote is

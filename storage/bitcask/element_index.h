@@ -18,10 +18,10 @@
 
 namespace paxosstore::storage::bitcask {
 
-// Finds things by name with a hash table, and lists them in the order of their names. Does not own
-// them.
+// An index that finds items by name with a hash table, and lists them in the order of their names.
+// It does not own the items.
 //
-// T has `std::string_view name() const`. The name must not change while the thing is in the index.
+// T has `std::string_view name() const`. The name must not change while the item is in the index.
 template <typename T>
 class NameIndex {
   struct Name {

@@ -1,4 +1,4 @@
-// Writes hints in the background: for each full segment, what a replay of it results in.
+// Writes hints in the background. A hint holds the result of replaying one full segment.
 //
 // The writer drafts a hint while the segment's records are appended (HintDraft). A segment
 // without a draft, such as one from before the start, is read once more, piece by piece, in

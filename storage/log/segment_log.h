@@ -130,7 +130,7 @@ class SegmentLog {
   absl::Status WriteGroup(CommitGroup& group);
   void OnSynced(const absl::Status& synced);
   void RunWaiters(CommitGroup group);
-  // These functions are planted bugs.
+  // RunEarly and RunWaitersEarly implement planted bugs.
   void RunEarly(Done opened);
   void RunWaitersEarly(CommitGroup& group);
   void ReleaseRetired(SegmentNumber oldest);

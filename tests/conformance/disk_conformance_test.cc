@@ -1,5 +1,5 @@
-// What paxsim/runtime/disk.h promises, asked of the simulated and the real disk alike. What a crash
-// does is asked of the simulated one in tests/sim/disk/sim_disk_test.cc.
+// Tests the contract of paxsim/runtime/disk.h on the simulated and the real disk. Crashes of the
+// simulated disk are tested in tests/sim/disk/sim_disk_test.cc.
 #include <map>
 #include <string>
 #include <vector>

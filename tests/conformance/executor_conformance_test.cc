@@ -1,5 +1,5 @@
-// What paxsim/runtime/executor.h promises, asked of the simulated and the real executor alike; then
-// what only the real one promises: other threads and sockets.
+// Tests the contract of paxsim/runtime/executor.h on the simulated and the real executor. Further
+// tests cover other threads and sockets, which only the real executor supports.
 #include <paxsim/sim_executor.h>
 
 #include <boost/asio/post.hpp>

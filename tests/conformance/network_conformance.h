@@ -1,6 +1,6 @@
-// What paxsim/runtime/network.h promises, as a typed suite for any implementation.
+// This typed suite tests the contract of paxsim/runtime/network.h on any implementation.
 //
-// To ask a further implementation, write tests/conformance/network_<name>_test.cc:
+// To test another implementation, write tests/conformance/network_<name>_test.cc:
 //
 //   class TcpFixture {
 //    public:

@@ -74,11 +74,9 @@ class ConsoleSink : public spdlog::sinks::sink {
   const bool is_terminal_;
 };
 
-// The log of a node: lines such as "2026-03-01 12:00:00.000 info     stopped" on the standard error
-// stream.
 // Returns a logger that prints the messages of `level` ("debug", "info", "warn" or "error") and
-// above, with the time of the system's clock. A terminal shows the level in colour. Any thread may
-// use the logger. `system` must outlive it.
+// above to standard error, with the time of the system's clock. A terminal shows the level in
+// colour. Any thread may use the logger. `system` must outlive it.
 std::shared_ptr<spdlog::logger> NewConsoleLog(System& system, const std::string& level) {
   auto log =
       std::make_shared<spdlog::logger>("paxosstored", std::make_shared<ConsoleSink>(&system));

@@ -142,10 +142,8 @@ std::string LinesOfOperation(std::string_view text, const sim::RegisterHistory& 
   return "lines " + line(operation.start_offset) + ", " + line(operation.end_offset);
 }
 
-// Reads the input of `paxsim check` in the formats that other systems record, in which each key is
-// an independent register.
-// Reads the history in flags.file and splits it by key. REQUIRES: flags.format is etcd, jepsen or
-// kv.
+// Reads the history that another system has recorded in flags.file, and splits it by key. Each key
+// is an independent register. REQUIRES: flags.format is etcd, jepsen or kv.
 absl::StatusOr<HistoryToCheck> ReadRegisters(const CheckFlags& flags) {
   ASSIGN_OR_RETURN(std::string contents, ReadWhole(flags.file));
   const auto text = std::make_shared<const std::string>(std::move(contents));

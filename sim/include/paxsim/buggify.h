@@ -1,4 +1,5 @@
-// The simulator's side of rare branches and rare choices.
+// The classes in this file count the rare branches that a run reaches, and decide where the code
+// under test makes rare but legal choices.
 #ifndef PAXSIM_BUGGIFY_H_
 #define PAXSIM_BUGGIFY_H_
 
@@ -17,8 +18,7 @@
 
 namespace paxsim {
 
-// Counts how often a run reaches each rare branch (core/base/sometimes.h): a code location that at
-// least one run of a campaign should reach.
+// --- Rare branches: code locations that at least one run of a campaign should reach ---
 
 // An entry of a program's catalogue of rare branches or of buggify points.
 struct PointInfo {

@@ -113,7 +113,8 @@ struct StoredCase {
   bool ext4 = false, ordered_links = false;  // see Options
   std::string bug = {};                      // the name of the planted bug that is active
   // The definition of a case that is not compiled into the program, as lines of UTF-8. When it is
-  // read, white space moves it to its place in the file, so that an error names the right line.
+  // read, it is padded with white space to its position in the file, so that an error names the
+  // right line.
   std::string scenario = {};
 };
 
@@ -132,8 +133,8 @@ class Subject {
   // campaign is resumed or merged only if the texts of its cases are the same.
   virtual std::string DefinitionOf(const Case& scenario) const { return scenario.name(); }
 
-  // These functions convert a case of this program for a stored failure, and back. An error names
-  // `file`.
+  // Store converts a case of this program to the form in a failure file, and Restore converts it
+  // back. The errors of Restore name `file`.
   virtual StoredCase Store(const Case& scenario) const = 0;
   virtual absl::StatusOr<std::shared_ptr<const Case>> Restore(const StoredCase& stored,
                                                               const std::string& file) const = 0;

@@ -87,7 +87,7 @@ class Injector {
   // Treats `fault` like one of the plan: it waits for Fault::at, unless that has passed, and then
   // for Fault::when. plan() does not list it.
   void Add(const Fault& fault);
-  // Returns the faults of Add that had to wait, and whether the wait of each has ended.
+  // Returns the faults passed to Add that had to wait, and for each whether its wait has ended.
   std::vector<std::pair<Fault, bool>> Added() const;
   // Returns how many events of each kind have been injected.
   const Counts& counts() const { return counts_; }

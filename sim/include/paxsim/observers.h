@@ -1,4 +1,5 @@
-// The interfaces that observe the disks, the network and the machines of a simulation.
+// These interfaces observe the disks, the network and the machines of a simulation. Observing a run
+// does not change it.
 #ifndef PAXSIM_OBSERVERS_H_
 #define PAXSIM_OBSERVERS_H_
 
@@ -12,7 +13,7 @@
 
 namespace paxsim {
 
-// Observes each sync of a disk's files. Observing changes nothing.
+// --- Syncs of a disk's files ---
 
 // Numbers the syncs of one disk from 1, in the order of the requests.
 using SyncNumber = TypedId<struct SyncNumberTag, uint64_t>;
@@ -35,7 +36,7 @@ class SyncObserver {
   virtual void OnSyncEnded(ActorId disk, SyncNumber number, SyncEnd end) = 0;
 };
 
-// Observes every frame of a network, and its blocked links. Observing changes nothing.
+// --- Frames and blocked links of a network ---
 
 // Identifies a frame in the simulated network. Frames are numbered from 1 in the order of sending,
 // and a duplicate gets a number of its own.
@@ -68,7 +69,7 @@ class NetworkObserver {
   virtual void OnBlocked(NodeId from, NodeId to, bool blocked) = 0;
 };
 
-// Observes the processes of a simulation. Observing changes nothing.
+// --- Processes ---
 
 enum class NodeChange : uint8_t {
   kStarts,

@@ -54,19 +54,20 @@ struct Options {
   bool fork = true;
   // A forked run that takes more real time than this fails as a hang.
   Duration real_time_limit = Seconds(120);
-  // The system gets this long to recover between the end of the faults and `calm_time`.
+  // The time that the system has to recover between the end of the faults and the calm phase.
   Duration grace = {};
   // The approximate number of events that a run should take, or 0 for phases of their full lengths.
   // Most bugs show early or not at all, so many short runs find more than few long ones. The faults
-  // end after two thirds of the budget, except in one seed in ten. The clients pause for the rest
-  // of `grace` after a sixth. The calm phase ends after three answers for each client.
+  // end after two thirds of the budget, except in one seed in ten. Once the grace period has used a
+  // sixth of the budget, the clients pause for the rest of that period. The calm phase ends after
+  // three answers for each client.
   uint64_t event_budget = 0;
   // A run with more events than this fails, because some code probably loops.
   uint64_t events_max = 50'000'000;
   // If true, a failed check unwinds the stack, and signals are not caught. A failed run then frees
   // its memory, so that seeds need no `fork`. The run cannot use Sim::Nodes or a Client.
   bool unwind = false;
-  // The buggify points whose random choices depend on their position here instead of their names.
+  // The random choices of these buggify points depend on their index in this list, not their names.
   std::span<const PointInfo> buggify_points = {};
 };
 

@@ -18,7 +18,7 @@
 
 namespace paxsim {
 
-// The standard streams and the clock of the simulator's own process, for its progress displays.
+// The simulator's progress displays use the standard streams and the clock of its own process.
 // net::RealSystem() has them too, but the simulator library must not depend on the node's adapters.
 
 class Clock;
@@ -56,7 +56,7 @@ class InterruptionGuard {
   const Handler interrupt_, terminate_;
 };
 
-// Finds and runs other programs.
+// The result of running another program.
 struct ProcessOutcome {
   int exit_code = 0;
   std::string output;  // Standard output and standard error together.

@@ -14,7 +14,7 @@
 
 namespace paxsim {
 
-// A summary of how long requests took.
+// --- Latencies at the nodes ---
 
 // Statistics of the time from the arrival of a request at a node to its answer.
 struct Latencies {
@@ -33,7 +33,7 @@ struct Latencies {
   friend bool operator==(const Latencies&, const Latencies&) = default;
 };
 
-// What a run has cost, and how long its clients have waited in virtual time.
+// --- The cost of a run, and the latencies at its clients in virtual time ---
 
 // The percentiles of the answered requests, from the first attempt of a client to the answer. All
 // are zero if nothing was answered.
@@ -53,7 +53,7 @@ struct Performance {
 // Formats a latency with microseconds, as in "0.612 ms".
 std::string LatencyText(Duration latency);
 
-// Measures the latencies that clients see, and checks the bounds that a user states for them.
+// --- Measuring latencies and checking their bounds ---
 
 // One request of a client, over all its attempts.
 struct RequestTime {

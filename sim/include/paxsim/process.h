@@ -197,7 +197,8 @@ class Process : protected Host {
   void* FindAs(std::type_index type) const;
   // Draws whether a ready fiber lets the others that are ready at this time go first.
   bool GivesWay();
-  // Each of these runs a fiber that has become ready, or schedules itself again if GivesWay.
+  // FireTimer and ResumeInTurn run a fiber that has become ready. If GivesWay returns true, they
+  // schedule themselves again instead.
   void FireTimer(TimerId timer);
   void ResumeInTurn(Task* task);
   void Resume(Task* task);
@@ -227,7 +228,7 @@ class Mutex {
 
  private:
   friend class Node;
-  // These are lock and unlock without Process::MaybePreempt.
+  // Acquire and Release are like lock and unlock, but do not call Process::MaybePreempt.
   void Acquire();
   void Release() { ++serving_, holder_ = nullptr; }
 

@@ -20,7 +20,7 @@
 
 namespace paxsim {
 
-// Makes a simulated run decide a RapidCheck property.
+// --- Properties of a single run ---
 
 // Runs `body` once with this seed and these faults, in a forked process (Options::fork). If the run
 // fails, fails the current property with the failure and the story of the run. A failed RC_ASSERT
@@ -36,7 +36,7 @@ void CheckRun(uint64_t seed, const FaultPlan& faults, const SimBody& body,
 // assertions throw, so code on a fiber needs this. Scripts and ClientCommands already use it.
 void CatchAssertions(Sim& sim, absl::FunctionRef<void()> code);
 
-// A generator for lists of timed events, for properties in which every try costs a simulated run.
+// --- Generators for lists of timed events ---
 
 // Generates a number in [least, bound) that shrinks towards `least`. Unlike rc::gen::inRange, it
 // uses the whole range even in RapidCheck's first, small cases.
@@ -213,7 +213,7 @@ auto WithFaults(Generate generate, const FaultSpace& space) {
   };
 }
 
-// Runs the commands of a stateful model (rc::state) in a Sim, one after the other.
+// --- Running the commands of a stateful model (rc::state) in a Sim ---
 
 // The system under test of the commands: a running simulation and one client.
 struct Session {

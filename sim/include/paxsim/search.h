@@ -3,8 +3,8 @@
 // together with the operations that have yet to take effect.
 //
 // The search does an operation only when the end of an operation forces it. Of two ways to the same
-// state, it keeps the one that has less to do and may do more (frontier.h). README.md explains why
-// this, and everything else that the search leaves out, loses no order.
+// state, it keeps the one that has less to do and may do more (frontier.h). sim/lib/check/README.md
+// explains why this, and everything else that the search leaves out, loses no order.
 //
 // With many unanswered operations there are still too many situations. Beyond a width, situations
 // are *joined* or *dropped*. A joined situation may do everything that its parts may do, so a

@@ -64,7 +64,7 @@ class Predicate {
   std::function<std::string()> check_;
 };
 
-// The arguments that a subclass of Sim passes on.
+// The arguments that a subclass of Sim passes to the constructor of Sim.
 struct SimSetup {
   Options options = {};
   Plan plan = {};
@@ -101,14 +101,14 @@ class Sim : public Simulation {
   std::vector<NodeId> Nodes(uint32_t count) {
     return AddNodes(count, [](Node& node) { node.Make<Server>(node); });
   }
-  // Adds a node whose machine is a T(Simulation*, NodeId, arguments...), and returns that. T is a
-  // Computer, which runs whole programs, or your own subclass of Host.
+  // Adds a node whose machine is a T(Simulation*, NodeId, arguments...), and returns the machine. T
+  // is a Computer, which runs whole programs, or your own subclass of Host.
   template <typename T, typename... Arguments>
   T& AddMachine(Arguments&&... arguments) {
     return Make<T>(this, NewNode("AddMachine"), std::forward<Arguments>(arguments)...);
   }
-  // Creates an object that lives as long as this Sim. The locals of a test end too early for a
-  // workload, an injector or a recorder, which Result still uses.
+  // Creates an object that lives as long as this Sim. Use it for a workload, an injector or a
+  // recorder, because Result uses them after the test's local variables have been destroyed.
   template <typename T, typename... Arguments>
   T& Make(Arguments&&... arguments) {
     objects_.push_back(std::make_shared<T>(std::forward<Arguments>(arguments)...));
@@ -128,7 +128,7 @@ class Sim : public Simulation {
   // Adds a client that performs only what Do gives it. This may be called during
   // the run.
   Client& AddClient();
-  // Makes `workload` the clients of the run, instead of those of the function above.
+  // Makes `workload` drive the clients of the run. It replaces the other overload of Clients.
   void Clients(Workload* workload);
   // Makes `recorder` fill RunSettings::recording, for a system that knows more about its messages.
   void RecordWith(Recorder* recorder);
@@ -181,7 +181,7 @@ class Sim : public Simulation {
   // Adds a phase. It may inject faults and advance the run.
   void Then(std::function<void()> phase);
   // Adds a check of what has happened so far, which reports to Fail and must not advance the run.
-  // Like that of a history, it also runs if the run is stopped earlier, as shrinking does.
+  // Like the check of a history, it also runs if the run is stopped earlier, as shrinking does.
   void ThenCheck(std::function<void()> check);
 
   // --- Running. The first of these calls starts the nodes, the clients and the faults. ---
@@ -215,8 +215,8 @@ class Sim : public Simulation {
 
   // --- Results ---
 
-  // Calls `body`, which must call Run. It returns normally however the run ends, and turns a death
-  // of `body` into a failure. PAXSIM_TEST does this.
+  // Calls `body`, which must call Run. Execute returns normally however the run ends, and turns a
+  // crash in `body` into a failure. PAXSIM_TEST calls this function.
   void Execute(absl::FunctionRef<void()> body);
   // Returns true if Run has returned.
   bool finished() const { return finished_; }
@@ -269,7 +269,7 @@ class Sim : public Simulation {
   std::string Evaluate(const NamedPredicate& oracle);
   // Fails the run because of `death`, and names the process or the oracle that has died.
   void Blame(const Death& death);
-  // Calls RunGuarded, or with Options::unwind only `code`.
+  // Runs `code` under RunGuarded, or directly if Options::unwind is set.
   std::optional<Death> RunCaught(absl::FunctionRef<void()> code);
   // Runs `check`, and fails the run if it dies.
   void RunCheck(absl::FunctionRef<void()> check);
@@ -284,9 +284,9 @@ class Sim : public Simulation {
   ClientTotals totals_;
   std::vector<std::unique_ptr<HistoryBase>> histories_;
   const std::unique_ptr<Description> description_;
-  std::vector<std::unique_ptr<Node>> machines_;  // those of Nodes, and then the clients
+  std::vector<std::unique_ptr<Node>> machines_;  // the nodes, followed by the clients
   std::vector<Client*> clients_;
-  std::vector<std::shared_ptr<void>> objects_;  // those of Make
+  std::vector<std::shared_ptr<void>> objects_;  // the objects that Make has created
   std::unique_ptr<Running> running_;            // null until the run begins
   bool finished_ = false;
 };
@@ -315,8 +315,8 @@ class Sim::Workload {
   virtual void Stop() = 0;
   // Returns the counts and the requests so far. This may be called at any time.
   virtual ClientTotals Totals() = 0;
-  // Returns further lines for the failure of a latency bound. `request` is the index of the guilty
-  // request in ClientTotals::requests.
+  // Returns further lines for the failure message of a latency bound. `request` is the index in
+  // ClientTotals::requests of the request that has exceeded the bound.
   virtual std::string Blame(size_t /*request*/) { return ""; }
 };
 

@@ -9,7 +9,8 @@
 //   sector (512 bytes), or one moment before some byte and another after it;
 // - of a file's size: its value at some moment since the last sync;
 // - of the names: any subset of the creations, renames and removals.
-// DiskProfile::kExt4 allows only some of these outcomes; README.md lists its guarantees.
+// DiskProfile::kExt4 allows only some of these outcomes; sim/lib/disk/README.md lists its
+// guarantees.
 //
 // All of these are choices of the run (paxsim/decisions.h): the same seed gives the same
 // crash.

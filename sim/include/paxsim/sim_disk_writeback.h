@@ -8,8 +8,7 @@
 // `paxsim calibrate` on ext4.)
 //
 // The caller chooses the outcome: sim_disk.cc draws one at random, and
-// sim/store/oracles/probe/crash_image.cc enumerates them. sim_disk_remains.cc, which checks the
-// files of a real file system, shares only the rule for the size.
+// sim/store/oracles/probe/crash_image.cc enumerates them.
 #ifndef PAXSIM_SIM_DISK_WRITEBACK_H_
 #define PAXSIM_SIM_DISK_WRITEBACK_H_
 

@@ -10,8 +10,8 @@
 
 namespace paxsim {
 
-// The clock of one node: virtual time with its own offset and rate, and a wall clock that can be
-// wrong and can jump.
+// A SimClock is the clock of one node. It has virtual time with its own offset and rate, and a wall
+// clock that can be wrong and can jump.
 //
 // It belongs to the machine, not to the process, so it continues through crashes and restarts.
 

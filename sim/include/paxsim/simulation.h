@@ -102,7 +102,7 @@ class Simulation : private DecisionSink {
   // Returns true if all hosts of the node serve.
   bool serving(NodeId node) const;
 
-  // --- Network. network_faults.h has more functions. ---
+  // --- Network. sim/lib/machines/network_faults.h has more functions. ---
   //
   // Splits the network so that only nodes in the same element of `sides` reach each other. A node
   // that is in none of them is isolated. If thorough(), `sides` may also list clients; the other

@@ -211,7 +211,7 @@ TimerId Process::After(Duration delay, absl::AnyInvocable<void()> work) {
 bool Process::GivesWay() { return simulation_->thorough() && Draw(kFiberSwitch).Chance({1, 2}); }
 
 void Process::FireTimer(TimerId timer) {
-  if (!life_->timers.contains(timer)) return;  // A fiber that went first has cancelled it.
+  if (!life_->timers.contains(timer)) return;  // An earlier fiber has cancelled the timer.
   if (!GivesWay()) return RunOnFiber(std::move(life_->timers.extract(timer).mapped()));
   executor().Post([this, timer] { FireTimer(timer); });
 }

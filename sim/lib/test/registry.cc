@@ -89,7 +89,8 @@ namespace {
 constexpr uint64_t kShrinkRunsMax = 500;
 constexpr uint64_t kRunsToJudgeMilestone = 10;
 constexpr uint64_t kRerunOneIn = 50;
-// A process with this variable only runs that seed, and prints its fingerprint after the label.
+// If this environment variable holds a seed, the process runs only that seed, and prints
+// kRerunLabel followed by the fingerprint of the run.
 constexpr char kRerunVariable[] = "PAXSIM_RERUN_SEED";
 constexpr std::string_view kRerunLabel = "paxsim rerun: ";
 
@@ -140,7 +141,7 @@ absl::StatusOr<std::string> RerunInNewProcess(const TestCase& test, uint64_t see
   std::vector<std::string> words = {
       "-uGTEST_TOTAL_SHARDS", "-uGTEST_SHARD_INDEX", "-uTEST_PREMATURE_EXIT_FILE",
       absl::StrFormat("%s=%d", kRerunVariable, seed), absl::StrFormat("/proc/%d/exe", getpid())};
-  std::ifstream arguments("/proc/self/cmdline");  // A main function of the user may need them.
+  std::ifstream arguments("/proc/self/cmdline");  // The user's main may need the arguments.
   std::string word;
   for (std::getline(arguments, word, '\0'); std::getline(arguments, word, '\0');)
     words.push_back(word);

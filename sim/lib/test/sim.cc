@@ -21,7 +21,7 @@ constexpr Duration kFaultsBegin = Milliseconds(200);
 constexpr Duration kRecoveryMax = Seconds(30);
 // A node that has exited counts as recovered when it has not done so again for this long.
 constexpr Duration kStableAfter = Seconds(10);
-// A run with an event budget decides this often whether its phase ends.
+// The interval at which a run with an event budget checks whether its current phase should end.
 constexpr Duration kBudgetCheckEvery = Milliseconds(10);
 // Some bugs need a long history, so one seed in this many keeps its whole fault phase.
 constexpr uint64_t kUnlimitedOneIn = 10;
@@ -102,7 +102,7 @@ struct Sim::Description {
   FaultLimits limits;
   Duration fault_time = Seconds(10);
   std::vector<std::pair<FaultKind, std::function<void(const Fault&)>>> handlers;
-  Injector* injector = nullptr;  // that of FaultsFrom
+  Injector* injector = nullptr;  // the injector passed to FaultsFrom
   Instant last_needed_fault;
   Recorder* recorder = nullptr;
   std::vector<NamedPredicate> always, after_healing;
@@ -110,7 +110,7 @@ struct Sim::Description {
     std::function<void()> run;
     bool is_check;
   };
-  std::vector<Step> steps;  // those of Then and ThenCheck
+  std::vector<Step> steps;  // the steps that Then and ThenCheck have added
   std::vector<LatencyBound> latency_bounds;
   struct ClientLoop {
     Client* client;

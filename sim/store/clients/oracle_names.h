@@ -1,5 +1,5 @@
-// The promises to RESP clients that several files check. Each other one is declared beside its
-// check.
+// This file declares the oracles of RESP clients that several files check. Every other oracle is
+// declared beside its check.
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_ORACLE_NAMES_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_ORACLE_NAMES_H_
 

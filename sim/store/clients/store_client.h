@@ -133,8 +133,8 @@ class StoreClient {
       Duration length, absl::FunctionRef<bool()> is_interrupted = [] { return false; });
   // Sends `call` to `node`, and then to other nodes until it is answered or the client gives up.
   void CallWithRetries(Call& call, NodeId node);
-  // Does the same for the commands of `operation`, and records them in the history. The result is
-  // valid until the fiber blocks again.
+  // Sends the commands of `operation` as CallWithRetries does, and records them in the history. The
+  // result is valid until the fiber blocks again.
   const Operation& Perform(ScriptedOperation operation);
   // Calls `next_page` until the last page or until it returns nullopt, and returns all names. Fails
   // the run if they contradict what `expected` then returns. `what` names the scan in that message.
@@ -176,10 +176,11 @@ class StoreClient {
 
   // Runs `work` on the fiber until it blocks, in place of what the fiber was doing.
   void RunOnFiber(Work work);
-  // Removes the first operation from `plan_`, gives it a number and a node, and puts it on the
-  // tape.
+  // Removes the first operation from `plan_`, gives it a number and a node, and appends it to
+  // ClientGroup::tape.
   ScriptedOperation TakeNext();
-  // Sends `operation` once, behind the open calls. It ends while the fiber waits for anything.
+  // Sends `operation` once, behind the open calls. The call completes during a later wait of the
+  // fiber.
   void Pipeline(ScriptedOperation operation);
   // Runs one step of the Lua program. Returns false if the clients have been stopped.
   bool RunLuaStep(const ScriptedOperation& operation);

@@ -24,7 +24,7 @@ WorldOptions AsWholeNodesRun(WorldOptions options) {
   options.store.repair = PlacementOf(options).nodes().size() > 1;
   // The history of the RESP clients does not name the requests that the servers give to shards.
   options.objects.clear();
-  options.read_one_batch_in = 0;  // These reads would be events.
+  options.read_one_batch_in = 0;  // Reading batches back would add events to the run.
   return options;
 }
 
@@ -134,8 +134,8 @@ class NodeReplicas::Folder final : public ObservedReplica {
   std::map<uint64_t, uint32_t> disk_numbers_;  // by the salt of the log
 };
 
-// The link between one shard of a process and its Folder, which is null for a twin. It takes the
-// place of the shard's network.
+// The link between one shard of a process and its Folder, which is null for Role::kTwin. It takes
+// the place of the shard's network.
 class NodeReplicas::Link final : public Network {
  public:
   Link(NodeReplicas* all, Folder* folder, ShardHost* host, Router::Context* runtime,

@@ -18,15 +18,16 @@ class NodeCluster;
 
 class NodeReplicas final : public ObservedCluster {
  public:
-  // What the processes of a machine are to the cluster.
+  // The role that the processes of a machine have in the cluster.
   enum class Role : uint8_t {
-    // They are the node with the machine's id. This is the default for the machines of nodes.
+    // The processes are the node with the machine's id. This is the default for the machines of
+    // nodes.
     kMember,
-    // They are not observed, because no member may talk to them. This is the default for other
-    // machines. The data that a member had before counts as set aside.
+    // The processes are not observed, because no member may talk to them. This is the default for
+    // other machines. The data that a member had before counts as set aside.
     kStranger,
-    // They duplicate a member. The ledger has one platter for each node, so the oracles are
-    // disabled if any node accepts such a process.
+    // The processes duplicate a member. The ledger has one platter for each node, so the oracles
+    // are disabled if any node accepts such a process.
     kTwin,
   };
 
@@ -38,12 +39,12 @@ class NodeReplicas final : public ObservedCluster {
 
   // Returns the tap for a process that starts on `machine` now, or null.
   ShardTap* TapOf(NodeId machine);
-  // REQUIRES for these two: the machine runs no node.
+  // Sets the role of `machine`. REQUIRES, also for BeforeReplacing: the machine runs no node.
   void SetRole(NodeId machine, Role role);
   // Call this before the operator replaces the data directory of `machine` by `data`.
   void BeforeReplacing(NodeId machine, const FileTree& data);
 
-  // NodeCluster reports these.
+  // NodeCluster calls these functions to report its events.
   void OnNodeChange(NodeId node, NodeChange change);
   void OnStopBegun(NodeId node);
   void OnEventEnded();

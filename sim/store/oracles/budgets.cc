@@ -27,8 +27,8 @@ constexpr uint32_t kEntriesBeyondLimitMax = 2;
 // A proposal takes about this much memory, with its object, its timer and its messages.
 constexpr uint64_t kProposalBytes = 4096;
 
-// This part watches what piles up in the memory of a
-// replica. It counts the bytes itself, and compares them with ShardOptions::backlog_bytes_max.
+// BacklogLimit checks how much data accumulates in the memory of a replica. It counts the bytes
+// itself, and compares them with ShardOptions::backlog_bytes_max.
 //
 // - Whatever a replica accepts while its disk is stalled stays in memory. Beyond the limit, the
 //   replica must stop following the writes of the others.
@@ -125,8 +125,7 @@ uint64_t BytesInEngine(std::string_view object, const Value& value) {
   return value.effects.size() + elements * (object.size() + kOverheadPerElement);
 }
 
-// This part asks the stores of a
-// replica what they hold, each time that it learns an entry.
+// StorageUse checks what the stores of a replica hold, each time that the replica learns an entry.
 //
 // 1. The changes that an engine keeps only in memory stay in proportion to `backlog_bytes_max`.
 // 2. On a nearly full disk the replica stores at once which entry is chosen, so that the log can

@@ -73,8 +73,9 @@ STORE_ORACLE(
     "A node reveals only state that is durable on its own disk, and a client gets its answer only "
     "when the entry is durable on a majority. So a power cut revokes nothing.");
 
-// The same holds for what a replica stores outside the entries of its log: its configuration, its
-// generation, the end of its state transfer, and the length of its log.
+// The rule "durable before visible" also applies to what a replica stores outside the entries of
+// its log: its configuration, its generation, the end of its state transfer, and the length of its
+// log.
 class DurableClaims final : public Oracle {
  public:
   static constexpr Needs kNeeds = Needs::kReplicas;

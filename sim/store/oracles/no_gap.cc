@@ -292,8 +292,8 @@ class NoGap final : public Oracle {
   PerReplica<std::unique_ptr<Answers>> answers_;
 };
 
-// Checks that one shard of one node answers its requests in time. An
-// instance lives from one start of the node's process to its end.
+// Checks that one shard of one node answers its requests in time. An instance lives from one start
+// of the node's process to its end.
 class Answers {
  public:
   // The size of the window for GapBounds::full_pace: at most half of this many consecutive reads,

@@ -35,7 +35,7 @@ class ObservedCluster {
   ObservedCluster(Judge* judge, WorldOptions options);
   virtual ~ObservedCluster() = default;
 
-  // --- What each level answers in its own way ---
+  // --- Functions that World and NodeReplicas implement ---
 
   virtual Instant Now() const = 0;
   // Returns true if all shards of the node accept requests.
@@ -72,7 +72,7 @@ class ObservedCluster {
     return replica(node, placement_.ShardOfObject(object));
   }
   Oracles& oracles() { return oracles_; }
-  // These two cover the objects of WorldOptions::objects.
+  // The history and the request log cover the objects of WorldOptions::objects.
   History& history() { return history_; }
   RequestLog& requests() { return requests_; }
 

@@ -49,7 +49,7 @@ class ObservedReplica : public ReplicaEvents {
   const Replica& process() const { return *process_; }
   // Returns the production Shard, or null unless holds() and the process is no guest.
   Shard* shard() const { return native_ == nullptr ? nullptr : native_->shard(); }
-  // REQUIRES for these three: the store is open. Guests support only the first.
+  // The next three functions require an open store. Guests support only generations().
   Generations generations() const { return process_->generations(); }
   const EntryStore& entries() const { return native_->entries(); }
   StorageEngine& engine() const { return native_->engine(); }
@@ -97,7 +97,8 @@ class ObservedReplica : public ReplicaEvents {
   // Call this once in each kTickEvery, and say whether the process is paused.
   static constexpr Duration kTickEvery = Seconds(1);
   void OnTick(bool paused);
-  // These report a client's call, and return the callback to use instead of `done`.
+  // OnRequest and OnListing report a client's call, and return the callback to use instead of
+  // `done`.
   ResultFn OnRequest(const Request& request, ResultFn done, Duration extra);
   ObjectPageFn OnListing(ObjectPageFn done);
   void OnSend(NodeId to, const Message& message);
@@ -169,7 +170,7 @@ class ObservedReplica : public ReplicaEvents {
   std::optional<storage::GroupReader> platter_;
   std::unique_ptr<StoreShadow> shadow_;
   Replica* process_ = nullptr;
-  NativeReplica* native_ = nullptr;  // the same object, or null for a guest
+  NativeReplica* native_ = nullptr;  // equal to `process_`, or null for a guest
   bool stopping_ = false;
   uint64_t open_calls_ = 0;
   uint32_t disk_number_ = 1, disks_ = 1;

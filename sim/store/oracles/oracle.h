@@ -67,7 +67,7 @@ enum class Needs : uint8_t {
 // change a node. Oracles are called in the order of their kNeeds, and then of their file names.
 class Oracle {
  public:
-  // A subclass may declare another value.
+  // A subclass with other requirements declares its own kNeeds.
   static constexpr Needs kNeeds = Needs::kKnownFaults;
 
   struct Context {
@@ -204,7 +204,8 @@ class Oracle {
   History& history() const { return *context_.history; }
   Instant Now() const;
 
-  // These fail the run. `what` continues the name of the replica or of the sender, if there is one.
+  // These functions fail the run. In the failure message, `what` follows the name of the replica or
+  // of the sender, if there is one.
   void Fail(std::string what) const;
   void Fail(const ObservedReplica& replica, const std::string& what) const;
   void FailSend(const Hop& hop, const std::string& what, const Message& message) const;

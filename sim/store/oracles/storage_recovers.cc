@@ -1,5 +1,5 @@
 // Oracle "storage recovers": a disk that only crashed, stalled or failed a sync can be opened, and
-// its replica does not take itself for one that has lost its votes.
+// its replica does not conclude that it has lost its votes.
 #include <algorithm>
 
 #include "sim/store/oracles/observed_cluster.h"

@@ -1,6 +1,6 @@
 // The state of all links between the machines of a run, and the fate of each packet. Machine 0 is
 // that of the clients; the others are nodes. The fault operations are those of the simulator
-// (sim/store/shards/wire_size.h).
+// (sim/lib/machines/network_faults.h).
 #ifndef PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_
 #define PAXOSSTORE_SIM_STORE_REAL_LINK_TABLE_H_
 

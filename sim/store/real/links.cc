@@ -120,7 +120,7 @@ void Links::UnblockAll() {
       [](LinkTable& table, uint32_t from, uint32_t to) { table.SetBlocked(from, to, false); });
 }
 
-// Builds the same rings as MakeRing in sim/store/shards/wire_size.h.
+// Builds the same rings as MakeRing in sim/lib/machines/network_faults.h.
 void Links::MakeRing(uint32_t variant) {
   ForEachPair([variant](LinkTable& table, uint32_t from, uint32_t to) {
     const uint32_t nodes = table.nodes();

@@ -37,7 +37,7 @@ class Links {
   void BlockOneWay(uint32_t nodes);
   void Isolate(NodeId node);
   void UnblockAll();
-  // Cuts links so that the nodes form a ring (sim/store/shards/wire_size.h).
+  // Cuts links so that the nodes form a ring (sim/lib/machines/network_faults.h).
   void MakeRing(uint32_t variant);
   // Cuts or restores the links between `node` and the nodes in the bit mask `others`.
   void SetCut(NodeId node, uint32_t others, bool cut);

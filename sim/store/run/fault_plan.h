@@ -23,9 +23,9 @@ inline constexpr Instant kRandomFaultsBegin{Milliseconds(200).ns};
 // REQUIRES: Scenario::swarm is false (see DrawSwarm).
 FaultPlan PlanFaults(const Scenario& scenario, uint64_t seed);
 
-// Returns entries for RunResult::conditions, which are false for the faults that `given` asks for
-// in vain. `given` is the scenario before DrawSwarm, `fault_time` is how long the faults of the run
-// have lasted, and `injector` has carried them out.
+// Returns entries for RunResult::conditions, which are false for the faults that `given` requests
+// but that cannot happen. `given` is the scenario before DrawSwarm, `fault_time` is how long the
+// faults of the run have lasted, and `injector` has carried them out.
 std::map<std::string, bool> FaultConditions(const Scenario& given, Duration fault_time,
                                             const StoreInjector& injector);
 

@@ -1,4 +1,4 @@
-// What the clients and the operator of whole nodes do in the phases of Sim::Run.
+// This file drives the clients and the operator of whole nodes through the phases of Sim::Run.
 #include <paxsim/recorder.h>
 #include <paxsim/sim_network.h>
 
@@ -208,7 +208,7 @@ void NodeRun::AwaitClients() {
   });
 }
 
-// This comes before the final reads, which would repair the replicas.
+// Convergence is checked before the final reads, because those would repair the replicas.
 void NodeRun::Converge() {
   NodeReplicas& replicas = cluster_.replicas();
   const Duration limit =
@@ -226,7 +226,7 @@ void NodeRun::Start() {
   desk_.Begin("the founding", /*exclusive=*/false, [this] { AwaitFounding(); });
 }
 
-// Lets the operator finish, and waits until `paxosctl health` is content.
+// Lets the operator finish, and waits until `paxosctl health` reports no problem.
 void NodeRun::Pause(Instant) {
   clients_->Pause();
   AwaitProcedures();

@@ -1,4 +1,4 @@
-// What the clients and the oracles of the level of shards do in the phases of Sim::Run.
+// This file drives the clients and the oracles of a run of shards through the phases of Sim::Run.
 #include <algorithm>
 #include <memory>
 #include <utility>

@@ -1,4 +1,4 @@
-// When the writes to a simulated disk become durable.
+// The classes in this file track when the writes to a simulated disk become durable.
 #ifndef PAXSIM_DETAIL_SIM_DISK_SYNCS_H_
 #define PAXSIM_DETAIL_SIM_DISK_SYNCS_H_
 
@@ -67,7 +67,8 @@ class PendingSyncs {
 };
 
 // The journal of a disk with DiskProfile::kExt4: one sequence of all changes to names and file
-// sizes, of which a power cut keeps a prefix. README.md lists the guarantees that follow from it.
+// sizes, of which a power cut keeps a prefix. sim/lib/disk/README.md lists the guarantees that
+// follow from it.
 class Ext4Journal {
  public:
   enum class Change : uint8_t {

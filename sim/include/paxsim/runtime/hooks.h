@@ -25,7 +25,7 @@ using CheckFailureHandler = void (*)(const std::string& message);
 CheckFailureHandler SetCheckFailureHandler(CheckFailureHandler handler);
 
 namespace internal_check {
-// These functions build the message, so that each of the many checks compiles to one call.
+// These functions build the failure message, so that each CHECK compiles to only one call.
 [[noreturn, gnu::cold]] void Fail(const char* file, int line, const char* condition);
 [[noreturn, gnu::cold]] void Fail(const char* file, int line, const char* condition,
                                   const std::string& detail);

@@ -141,8 +141,9 @@ struct CampaignReport {
   std::vector<Catalogue::Counter> counters;  // the counters that have their own column
   Timing timing;
 
-  // No failure, canaries found, every `when` fired, no run missing, and all rare branches reached
-  // if that is required. sim/lib/reports/campaign/verdict.h says in words what is wrong.
+  // A campaign passes if no run has failed or is missing, the canaries were found, every `when` has
+  // fired, and all rare branches were reached if that is required.
+  // sim/lib/reports/campaign/verdict.h says in words what is wrong.
   bool green() const;
 };
 

@@ -1,4 +1,4 @@
-// The books that RESP clients keep about the keys which are not in the history.
+// RESP clients use these records to track the keys that are not in the history.
 #ifndef PAXOSSTORE_SIM_STORE_CLIENTS_RESP_LEDGERS_H_
 #define PAXOSSTORE_SIM_STORE_CLIENTS_RESP_LEDGERS_H_
 
@@ -32,8 +32,8 @@ class KeyLedger {
   std::string LegalValues(const std::string& name, uint64_t since) const;
   // Returns true if a write of `value` to `name` was answered with "not done".
   bool WasRefused(const std::string& name, const std::string& value) const;
-  // Returns what a scan has to find: once each name that existed throughout, and none that never
-  // did.
+  // Returns the expected result of a scan. The scan must find each name that existed throughout
+  // exactly once, and no name that never existed.
   ExpectedNames Expected(uint64_t since) const;
   // Returns all names that have been written, in ascending order.
   std::vector<std::string> Names() const;

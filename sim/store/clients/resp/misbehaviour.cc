@@ -16,8 +16,9 @@ constexpr uint64_t kMebibyte = 1 << 20;
 constexpr uint64_t kPausedBytesMax = 2 * kMebibyte;
 constexpr Duration kFillTime = Milliseconds(100);
 
-// Lets the output of `slow`, which is called `name`, fill up, and reports if its node holds more
-// than `bytes_max` for it. `before` are sent ahead of the question. Returns early if `slow` ends.
+// Waits for the output buffer of the connection `slow`, whose name is `name`, to fill up. Then
+// sends `before` and CLIENT LIST, and reports a failure if the node holds more than `bytes_max` for
+// `slow`. Returns early if the exchange on `slow` ends.
 void CheckOutput(RespClient& client, const Connection& slow, Queries before,
                  const std::string& name, uint64_t bytes_max) {
   if (!client.Sleep(kFillTime, [&] { return !slow.busy(); })) return;

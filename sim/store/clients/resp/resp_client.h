@@ -60,8 +60,8 @@ class RespClient final : public StoreClient {
   RespClient(SharedState* shared, uint32_t number);
   ~RespClient() override { EndOperation(); }
 
-  // Calls `run`, an operation that is on no tape, and describes it as `what`. REQUIRES: idle(), and
-  // the clients have been stopped.
+  // Calls `run`, an operation that is not recorded in ClientGroup::tape, and describes it as
+  // `what`. REQUIRES: idle(), and the clients have been stopped.
   void RunAtEnd(std::string what, void (*run)(RespClient&));
   bool idle() const { return open_.empty(); }
   // Describes the operation in progress.
@@ -107,7 +107,7 @@ class RespClient final : public StoreClient {
   bool RunNext() override;
   std::unique_ptr<Call> NewCall(Call::Terms terms) override;
   void RunCommands(ScriptedOperation operation);
-  // Keys the further random choices by `operation`.
+  // Derives the following random choices from the operation number `operation`.
   void DrawFor(uint64_t operation);
   // Closes the operation's own connections, and drops its callbacks.
   void EndOperation();

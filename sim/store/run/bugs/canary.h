@@ -54,7 +54,8 @@ class Canaries {
   // Returns the deliberate bug and the scenario that `seed` runs if it is a canary. Both are null
   // for an ordinary seed. The choice is the same in all campaigns.
   Canary Of(uint64_t seed) const;
-  // Returns the same for CampaignPlan::canary_of. REQUIRES: sim::PlantedBugsAreCompiledIn().
+  // Returns the choice of Of(seed) in the form for CampaignPlan::canary_of. REQUIRES:
+  // sim::PlantedBugsAreCompiledIn().
   std::optional<CanaryPlan> RunOf(uint64_t seed) const;
 
  private:

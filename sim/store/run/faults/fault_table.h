@@ -69,11 +69,12 @@ enum class FaultEffect : uint8_t {
   kTransient,
   kDamage,        // A node can detect the damage. The scenario needs `storage_damage`.
   kLyingDisk,     // No node can detect the damage. The scenario also needs `repair` or `may_fail`.
-  kLostDisk,      // The same is needed, and a swarm draws the family only with `repair`.
+  kLostDisk,      // The scenario needs the same as for kLyingDisk. A swarm requires `repair`.
   kMemberChange,  // The scenario needs `initial_members` and `repair`.
 };
 
-// Special weights: a swarm keeps the family in seven of eight runs, or leaves it to DrawWholeNodes.
+// These weights are special. A swarm keeps a family with kNearlyAlways in seven of eight runs, and
+// leaves a family with kNotByWeight to DrawWholeNodes.
 inline constexpr int kNearlyAlways = -1, kNotByWeight = -2;
 
 struct FaultFamilyRow {

@@ -39,14 +39,14 @@ class StoreInjector final : public Injector {
   // Describes a requested membership change that is not complete yet, or returns nullopt if there
   // is none. REQUIRES: the level is that of shards.
   std::optional<std::string> FindUnfinishedChange() const;
-  // Maps each whole node that a fault was to damage to whether any such fault was carried out.
+  // Returns, for each whole node that faults were meant to damage, whether any of them took place.
   std::map<NodeId, bool> DamageByNode() const;
 
  private:
   void OnApplied(const Fault& fault) override;
   void EndFaults() override;
 
-  // Exactly one of these is set.
+  // Exactly one of `shards_` and `nodes_` is set.
   const std::unique_ptr<ShardTargets> shards_;
   const std::unique_ptr<NodeTargets> nodes_;
   const std::unique_ptr<Diagnosis> diagnosis_;

@@ -133,7 +133,7 @@ TEST(Injector, EveryDiskAndLinkFaultIsCarriedOutUnderItsOwnName) {
   for (size_t i = 0; i < StoreFaultKinds().size(); ++i) {
     const FaultKind kind = StoreFaultKinds()[i];
     if (ExceedsPromise(kind) || NeedsWholeNodes(kind)) continue;
-    if (RowOfKind(kind).handler != nullptr) continue;  // It may inject other kinds too.
+    if (RowOfKind(kind).handler != nullptr) continue;  // A handler may inject other kinds too.
     plan.push_back({.at = At(static_cast<int64_t>(i + 1)),
                     .kind = kind,
                     .node = n2,

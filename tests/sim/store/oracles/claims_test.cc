@@ -19,7 +19,7 @@ class ClaimsTest : public testing::Test {
   static constexpr NodeId n1{1}, n2{2}, n3{3}, n4{4}, n5{5};
 
   ClaimsTest() {
-    // These tests play no platters, so the entries of the log are not judged.
+    // These tests report no durable records, so failures about log entries are ignored.
     judge_.ContinuePast({"durable before visible: k entry"});
     for (const NodeId node : {n1, n2, n3, n4, n5}) cluster_[node].RecordOpened({});
     ledger_.Of("k");

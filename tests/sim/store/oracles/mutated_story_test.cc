@@ -21,7 +21,7 @@ const std::vector<Story>& Stories() {
   return kStories;
 }
 
-// What fresh oracles make of these reports, followed by a look at the whole history.
+// Passes `reports` to new oracles, then checks the whole history. Returns the failure, if any.
 std::optional<Failure> Retell(const Story& story, const std::vector<const Report*>& reports) {
   size_t told = 0;
   History history = story.history();
@@ -50,7 +50,7 @@ struct Tally {
   size_t made = 0, rejected = 0, illegal = 0, legal = 0;
 };
 
-// Where no rule is at hand: the oracles and their naive twin have to agree.
+// Checks that the oracles agree with their naive implementation on the edited story.
 void Compare(const Story& story, const Edit& edit, const std::optional<Failure>& failure) {
   const std::set<std::string> offended = OffendedOracles(story.Retold(Edited(story, edit)));
   if (failure.has_value() && failure->oracle == "exactly once") return;  // has no twin

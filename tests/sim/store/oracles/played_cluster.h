@@ -1,4 +1,4 @@
-// A cluster without processes. A test plays its events, sets its time, and asks its judge.
+// A cluster without processes. A test reports its events, sets its time, and checks for failures.
 #ifndef PAXOSSTORE_TESTS_SIM_STORE_ORACLES_PLAYED_CLUSTER_H_
 #define PAXOSSTORE_TESTS_SIM_STORE_ORACLES_PLAYED_CLUSTER_H_
 
@@ -48,7 +48,8 @@ class PlayedCluster : private Simulation, public ObservedCluster {
   using Simulation::judge;
   PlayedReplica& operator[](NodeId node) { return played_[IndexOf(node)]; }
 
-  // These play node 1, and set the time first. Begin returns the call to pass to End.
+  // These functions set the time, and then report an event of node 1. Begin returns the call to
+  // pass to End.
   ServedCall Begin(const Request& request, Instant at) {
     time = at;
     const ServedCall call{&played_[0], ++tickets_, request.object, at, {}};
