@@ -70,13 +70,13 @@ struct HintEntry {
 // `directory` is the result of replaying only this segment, or has the same state for `object`.
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object,
                      std::string& bytes);
-// nullopt if it is malformed.
+// Reads one entry of the hint for `segment`. Returns nullopt if the entry is malformed.
 std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in);
-// False if the entry does not go on from the earlier segments. It is wrong then, or its object was
-// removed and written anew: only the segment itself tells which.
+// Returns true if `entry` continues its object's state in `directory`. Otherwise the hint is wrong,
+// or the object was removed and written again; only a replay of the segment can tell which.
 bool MayApply(const HintEntry& entry, const Directory& directory);
-// `directory` is the state after the earlier segments. Changes it as a replay of the segment's
-// records would. Returns what MayApply would.
+// Applies `entry` to `directory`, which holds the state after all earlier segments, with the same
+// effect as a replay of the object's records. Returns false if MayApply rejects the entry.
 [[nodiscard]] bool ApplyHintEntry(const HintEntry& entry, Directory& directory);
 
 }  // namespace paxosstore::storage

@@ -74,7 +74,7 @@ rc::Gen<std::vector<Event>> AnyTimeline(rc::Gen<Event> any_event, uint32_t count
     Events events;
     for (uint64_t left = random.split().next() % (most + 1); left > 0; --left)
       events.push_back(any_event(random.split(), size));
-    // The events that cause a failure are often close in time, and should be removed last.
+    // The causes of a failure are often close in time. Sorting lets shrinking keep them together.
     std::ranges::stable_sort(events, {}, [](const auto& event) { return event.value().at; });
     return rc::shrinkable::map(rc::shrinkable::shrinkRecur(std::move(events), shrinks),
                                [](const Events& kept) {

@@ -95,8 +95,8 @@ Connection* Flood(RespClient& client, NodeId node) {
   return intruder;
 }
 
-// Checks that a flood keeps no other client out (docs/OPERATIONS.md, the budget of connections that
-// have not logged in).
+// Opens many connections that never log in, and checks that a client with the right password is
+// still admitted (docs/OPERATIONS.md).
 void RunFlood(RespClient& client, NodeId node) {
   const ClusterFacts& cluster = client.cluster();
   const ServerSettings& settings = cluster.settings();
