@@ -276,6 +276,11 @@ size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
     Schedule(slot, LifetimeIn(slot) * 4);
     return 1 + records / kRecordsPerTombstoneMax;
   }
+  std::erase_if(plan.prepared, [this](const auto& prepared) {
+    const auto& [name, entry] = prepared.first;
+    const auto record = core_->seam.store->SummaryOf(name);
+    return !record.has_value() || record->chosen >= entry;
+  });
   // An abandoned promise would make each new object of the slot begin with a prepare.
   if (default_is_open && !plan.summary.emplace().Add(default_object.log())) plan.summary.reset();
   for (const std::string& name : names) {
@@ -297,8 +302,20 @@ void Collector::VisitTombstone(Object& object, const Object& default_object, Pla
   TombstoneSummary summary;
   if (!summary.Add(log)) return;
   if (HasStateOfDefault(object, default_object)) return;
+  // A node that has prepared the entry may still be sending a large value. A skip value would
+  // overtake each of its attempts, so the promise counts as abandoned only after a time-out.
+  const Ballot promised = log.pending().actual().promised;
+  bool awaits_value = false;
+  if (!promised.IsNone() && promised.replica != core_->seam.self) {
+    const Instant now = core_->Now();
+    const auto seen = plan.prepared.try_emplace({object.name, log.pending_entry()}, now).first;
+    awaits_value = now - seen->second < core_->options.request_timeout;
+  }
   if (!summary.IsCoveredBy(default_object.log())) {
     (plan.summary.has_value() ? *plan.summary : plan.summary.emplace()).Add(summary);
+  } else if (awaits_value) {
+    SOMETIMES(kTombstoneLeftToProposer);
+    DECISION(object.name, "does not skip yet: it has promised ballot {}", promised);
   } else if (PLANTED_BUG(kRemovedWithoutSkip)) {
     removable_[object.name] = log.chosen();
   } else {

@@ -80,6 +80,9 @@ class Collector final : public ObjectListener {
     // tombstones (`summary`). The value goes to the slot's default object, which stands for all
     // objects without a record.
     bool proposed = false;
+    // Maps each entry of a tombstone that another node has prepared to the time at which the
+    // collector first saw the promise.
+    std::map<std::pair<std::string, EntryId>, Instant> prepared;
   };
 
   // The progress of a scan for objects that the storage engine holds but the log has no record of.
