@@ -140,10 +140,6 @@ OptionalReply ShardPublish(ServerCall& call) {
       PublishMessage(call.core, call.client, Kind::kShardChannel, call.argv[1], call.argv[2]));
 }
 
-OptionalReply ClusterDeliver(ServerCall& call) {
-  return Reply::Integer(PublishLocally(call.core, call.client, call.argv[2], call.argv[3]));
-}
-
 OptionalReply PubsubChannels(ServerCall& call) {
   return ListChannels(call, Kind::kChannel, "pubsub|channels");
 }

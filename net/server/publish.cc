@@ -57,11 +57,6 @@ int64_t PublishMessage(ServerCore& core, ServerClient& client, SubscriptionKind 
   return remote + DeliverOnAllLoops(core, kind, channel, message, client);
 }
 
-int64_t PublishLocally(ServerCore& core, ServerClient& client, const std::string& channel,
-                       const std::string& message) {
-  return DeliverOnAllLoops(core, SubscriptionKind::kChannel, channel, message, client);
-}
-
 uint64_t NewSubmission(ServerCore& core) { return core.random->Next(Draw::kClient) | 1; }
 
 bool IsOfOtherAttempt(const Result& result, uint64_t submission) {

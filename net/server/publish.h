@@ -17,9 +17,6 @@ namespace paxosstore::net {
 // relay is not congested.
 int64_t PublishMessage(ServerCore& core, ServerClient& client, SubscriptionKind kind,
                        const std::string& channel, const std::string& message);
-// Publishes a message of `client` only at this node, and returns the number of its receivers here.
-int64_t PublishLocally(ServerCore& core, ServerClient& client, const std::string& channel,
-                       const std::string& message);
 
 // Publishes the messages that arrive in the reply of a script (core/model/attached_messages.h), as
 // if the script's client had sent them by PUBLISH.

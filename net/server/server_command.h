@@ -94,7 +94,6 @@ OptionalReply PubsubShardNumsub(ServerCall& call);
 OptionalReply PubsubChannels(ServerCall& call);
 OptionalReply PubsubNumpat(ServerCall& call);
 OptionalReply PubsubNumsub(ServerCall& call);
-OptionalReply ClusterDeliver(ServerCall& call);
 // The handlers of MONITOR and DEBUG, and their helpers (monitoring.cc).
 OptionalReply Monitor(ServerCall& call);
 OptionalReply DebugLog(ServerCall& call);

@@ -67,7 +67,6 @@ void Users::Check(Executor* loop, Login login, Done done) {
     std::move(done)(right ? Verdict::kRight : Verdict::kWrong);
   };
   if (!needed()) return decide(login.name == "default");
-  if (login.name == "(node)" && Find(login.name) == nullptr) return decide(false);
   std::string fingerprint = Fingerprint(login);
   std::unique_lock lock(mutex_);
   const auto known = right_.find(login.name);

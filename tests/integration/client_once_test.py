@@ -65,7 +65,7 @@ class ClientOnceTest(unittest.TestCase):
             subscriber.call("SUBSCRIBE", "c")
             for text in ("WATCH kept; MULTI; DEL kept; EXEC", "DEL kept other", "PUBLISH c m", "SPUBLISH c m", PUBLISHES,
                          "MULTI; GET kept; PUBLISH c m; EXEC", f"MULTI; {PUBLISHES}; EXEC", "CONFIG SET hz 20", "SCRIPT FLUSH",
-                         "MULTI; DEL kept; CONFIG SET hz 20; EXEC", "CLIENT KILL ID 999999", "CLUSTER DELIVER c m"):
+                         "MULTI; DEL kept; CONFIG SET hz 20; EXEC", "CLIENT KILL ID 999999"):
                 with self.subTest(text):
                     self.assertRegex(str(self.send(f"{self.once()}; {text}")[-1]), "not done: CLIENT ONCE|CROSSSLOT")
             self.assertEqual(self.send("GET kept; PUBLISH c end")[0], "v")

@@ -58,12 +58,11 @@ TEST_F(RightsTest, EveryServerCommandIsGrantedExplicitlyOrNeedsAnAdministrator) 
     for (const ServerCommand& sub : command.subcommands) visit(name + "|" + std::string(sub.name));
   }
   const std::set<std::string> expected = {
-      "client kill",      "client no-evict", "client unblock",   "cluster backup",
-      "cluster change",   "cluster deliver", "cluster dump",     "cluster prepare",
-      "cluster recover",  "cluster restore", "cluster stepback", "config get",
-      "config resetstat", "config set",      "debug log",        "flushall",
-      "flushdb",          "function flush",  "monitor",          "script flush",
-      "script kill",      "slowlog get",     "slowlog len",      "slowlog reset"};
+      "client kill",  "client no-evict",  "client unblock",  "cluster backup",  "cluster change",
+      "cluster dump", "cluster prepare",  "cluster recover", "cluster restore", "cluster stepback",
+      "config get",   "config resetstat", "config set",      "debug log",       "flushall",
+      "flushdb",      "function flush",   "monitor",         "script flush",    "script kill",
+      "slowlog get",  "slowlog len",      "slowlog reset"};
   EXPECT_EQ(refused, expected);
 }
 

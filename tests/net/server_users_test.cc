@@ -52,7 +52,7 @@ TEST_F(UsersTest, NothingIsDoneBeforeThePassword) {
   EXPECT_TRUE(Says(*wire, "SET k v\r\n", refused));
   EXPECT_TRUE(Says(*wire, "PING\r\n", refused));
   EXPECT_TRUE(Says(*wire, "MULTI\r\n", refused));
-  EXPECT_TRUE(Says(*wire, "CLUSTER DELIVER a b\r\n", refused));
+  EXPECT_TRUE(Says(*wire, "PUBLISH a b\r\n", refused));
   EXPECT_TRUE(Says(*wire, "NOSUCH\r\n", refused));
   EXPECT_TRUE(Says(*wire, "AUTH shut\r\n", kWrong));
   EXPECT_TRUE(Says(*wire, "AUTH nobody open\r\n", kWrong));

@@ -139,15 +139,10 @@ void RunLogin(RespClient& client, NodeId node) {
   const std::string& password = client.cluster().settings().password;
   // No client ever writes this key, so a scan reports it if it exists.
   const std::string key = absl::StrCat(kLedgerPrefix, "forbidden");
-  const Words forbidden[] = {{"SET", key, "1"},
-                             {"GET", key},
-                             {"KEYS", "*"},
-                             {"MULTI"},
-                             {"HELLO", "3"},
-                             {"SUBSCRIBE", key},
-                             {"INFO"},
-                             {"EVAL", "return 1", "0"},
-                             {"CLUSTER", "DELIVER", key, "1"}};
+  const Words forbidden[] = {
+      {"SET", key, "1"},    {"GET", key},       {"KEYS", "*"}, {"MULTI"},
+      {"HELLO", "3"},       {"SUBSCRIBE", key}, {"INFO"},      {"EVAL", "return 1", "0"},
+      {"PUBLISH", key, "1"}};
   RandomStream random = client.Details();
   Queries queries;
   const auto try_forbidden = [&] {
@@ -159,7 +154,6 @@ void RunLogin(RespClient& client, NodeId node) {
     try_forbidden();
     const Words wrong[] = {{"AUTH", password + "x"},
                            {"AUTH", "nobody", password},
-                           {"AUTH", "(node)", password},
                            {"HELLO", "3", "AUTH", "default", "x" + password}};
     if (random.Below(2) == 1)
       queries.push_back({wrong[random.Below(std::size(wrong))], "-WRONGPASS"});

@@ -78,7 +78,7 @@ constexpr const char* kConversations[] = {
     "CLUSTER BACKUP x > -ERR; CLUSTER DUMP a x > -ERR; CLUSTER DUMP {a}b 0 > -ERR no object",
     "SET @ 1 > +OK; CLUSTER DUMP @ 0 > ; CLUSTER MEMBERS > $; CLUSTER RECOVER a b > -ERR syntax",
     "CLUSTER PREPARE x > -ERR; CLUSTER STEPBACK 0 x > -ERR; CLUSTER CHANGE 0 x add 1 > -ERR",
-    "CLUSTER DELIVER @ a > :0; PUBSUB CHANNELS a b > -ERR wrong; CLIENT ONCE 1 1 1 1 > -ERR syntax",
+    "PUBSUB CHANNELS a b > -ERR wrong; CLIENT ONCE 1 1 1 1 > -ERR syntax",
     "HELLO 3 > *; SUBSCRIBE @ > *3; PUBSUB CHANNELS @ > *1; PUBSUB NUMSUB @ > *2; QUIT > +OK",
     "HELLO 3 SETNAME \"a b\"\r\n > -ERR; ECHO \"\\x4A\\t\\q\"\r\n > $J\tq; CLIENT LIST ID 1 > $",
     "CLIENT LIST TYPE normal > $; CLIENT NO-EVICT x > -ERR; SCRIPT FLUSH ASYNC > +OK",
