@@ -54,6 +54,8 @@ struct Catalogue {
   // Whether the cases test different code, so that equal signatures in two of them may be different
   // bugs.
   bool cases_differ = false;
+  // The names of the oracles, so that a report also shows those that have had no case.
+  std::vector<std::string> oracles = {};
 };
 
 // Returns a catalogue of `rare_branches` and of those `kinds` that start a fault.

@@ -1,14 +1,16 @@
-// Oracles report failures here. The judge keeps the first failure of a run. The run stops at the
-// end of that event.
+// Oracles report failures here, and count their cases. The judge keeps the first failure of a run.
+// The run stops at the end of that event.
 #ifndef PAXSIM_JUDGE_H_
 #define PAXSIM_JUDGE_H_
 
+#include <paxsim/counts.h>
 #include <paxsim/runtime/time.h>
 
 #include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -85,6 +87,13 @@ class Judge {
   const std::optional<Failure>& known_failure() const { return known_; }
   bool failed() const { return failure_.has_value(); }
   const std::optional<Failure>& failure() const { return failure_; }
+  // Forgets the failure, so that the same oracles can judge another schedule.
+  void ClearFailure() { failure_.reset(); }
+
+  // Returns the tally of `oracle`, which the report of a campaign shows. The reference stays valid
+  // as long as the judge, so an oracle with many cases can keep it.
+  Tally& tally(std::string_view oracle);
+  const Tallies& tallies() const { return tallies_; }
 
  private:
   bool IsKnown(const std::string& oracle, const std::string& what) const {
@@ -97,6 +106,7 @@ class Judge {
   std::vector<std::string> known_texts_;
   std::optional<Failure> failure_;
   std::optional<Failure> known_;
+  Tallies tallies_;
 };
 
 // The names of the oracles whose promises a user states in a scenario or a test. Such a promise

@@ -49,6 +49,7 @@ struct RunRecord {
   std::map<std::string, bool> conditions = {};
   // The costs and latencies; nullopt if the process died, or if an older build wrote the record.
   std::optional<Performance> performance = {};
+  Tallies oracles = {};
 };
 
 // One row of a report on real (not simulated) nodes: the longest times that clients waited for an

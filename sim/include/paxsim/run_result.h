@@ -94,6 +94,7 @@ struct RunResult {
   // empty if the program does not measure them.
   std::map<std::string, Latencies> latencies;
   Performance performance;
+  Tallies oracles;  // the judged and exempt cases of each oracle that has had any
 };
 
 }  // namespace paxsim

@@ -173,6 +173,10 @@ class Sim : public Simulation {
   }
   // Fails the run at the end of the current event. Any code may call this.
   void Fail(std::string name, std::string what) { judge_.Fail(std::move(name), std::move(what)); }
+  // Returns the tally of the oracle `name`, in which code that reports to Fail counts its judged
+  // and exempt cases. For the oracles above, each evaluation counts as one judged case, unless the
+  // condition itself has counted something.
+  Tally& tally(std::string_view name) { return judge_.tally(name); }
   // Adds to the counter `name`, which reports show.
   void Count(std::string_view name, uint64_t amount = 1) { counters_[std::string(name)] += amount; }
 

@@ -170,6 +170,7 @@ RunRecord RecordOf(const RunResult& result, uint64_t seed, const std::string& pa
   run.unknown = result.unknown;
   run.not_done = result.not_done;
   run.counters = result.counters;
+  run.oracles = result.oracles;
   run.latencies = result.latencies;
   run.performance = result.performance;
   run.faults = result.faults;

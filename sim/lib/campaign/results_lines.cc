@@ -70,6 +70,7 @@ Json CatalogueJson(const Catalogue& catalogue) {
           {"counters", counters},
           {"latencies", catalogue.latencies},
           {"cases_differ", catalogue.cases_differ},
+          {"oracles", catalogue.oracles},
           {"canaries", bugs}};
 }
 
@@ -84,6 +85,7 @@ Catalogue CatalogueFrom(const Json& json) {
   }
   json.at("latencies").get_to(catalogue.latencies);
   json.at("cases_differ").get_to(catalogue.cases_differ);
+  catalogue.oracles = json.value("oracles", catalogue.oracles);
   for (const Json& b : json.at("canaries")) {
     catalogue.canaries.push_back({b.at(0), b.at(1), b.at(2)});
   }
@@ -128,6 +130,20 @@ Counts CountsFrom(const Json& json, const char* field) {
   return counts;
 }
 
+// Encodes [judged, {reason: exempt}] for each oracle.
+Json TalliesJson(const Tallies& all) {
+  Json json = Json::object();
+  for (const auto& [name, tally] : all) json[name] = {tally.judged, CountsJson(tally.exempt)};
+  return json;
+}
+
+Tallies TalliesFrom(const Json& json) {
+  Tallies all;
+  for (const auto& [name, row] : json.items())
+    all[name] = {row.at(0).get<uint64_t>(), row.at(1).get<Counts>()};
+  return all;
+}
+
 Json FailureJson(const Failure& failure) {
   return {{"oracle", failure.oracle},
           {"what", failure.what},
@@ -157,6 +173,7 @@ RunRecord RunFrom(const Json& json) {
   run.unknown = json.value("unknown", uint64_t{0});
   run.not_done = json.value("not_done", uint64_t{0});
   run.counters = CountsFrom(json, "counters");
+  run.oracles = TalliesFrom(json.value("oracles", Json::object()));
   run.faults = CountsFrom(json, "faults");
   run.sometimes = CountsFrom(json, "sometimes");
   run.latencies = LatenciesFrom(json.value("latencies", Json::object()));
@@ -248,6 +265,7 @@ std::string RunLine(const RunRecord& run) {
   json["unknown"] = run.unknown;
   json["not_done"] = run.not_done;
   json["counters"] = CountsJson(run.counters);
+  if (!run.oracles.empty()) json["oracles"] = TalliesJson(run.oracles);
   json["latencies"] = LatenciesJson(run.latencies);
   if (run.performance.has_value()) json["performance"] = PerformanceJson(*run.performance);
   json["rerun"] = run.rerun;

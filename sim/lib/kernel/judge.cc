@@ -71,6 +71,11 @@ std::string ShortFunctionName(std::string name) {
 
 }  // namespace
 
+Tally& Judge::tally(std::string_view oracle) {
+  const auto found = tallies_.find(oracle);
+  return found != tallies_.end() ? found->second : tallies_[std::string(oracle)];
+}
+
 Stack CurrentStack() {
   Stack stack(kFramesCaptured);
   stack.resize(static_cast<size_t>(backtrace(stack.data(), kFramesCaptured)));

@@ -193,6 +193,7 @@ void Sim::FiberClients::RunLoop(const Description::ClientLoop& loop) {
 void Sim::FiberClients::CheckProgress() {
   if (sim_.plan_.operations.has_value() || !sim_.options_.require_progress || loops_.empty())
     return;
+  sim_.tally(kProgressAfterHealing).Judged();
   // The run may fail during the wait below.
   sim_.running_->calm_time = sim_.running_->calm_time + kRecoveryMax;
   if (totals_.answered > 0 && !sim_.histories_.empty() &&
@@ -494,6 +495,7 @@ void Sim::Await(const std::string& name, Duration limit, Duration interval,
                 const Predicate& condition) {
   Begin();
   if (interval.ns <= 0) Abort("misuse", "Sim::Await needs an interval above 0");
+  tally(name).Judged();
   const Instant deadline = now() + limit;
   for (std::string violation; !(violation = condition()).empty(); RunFor(interval)) {
     if (now() >= deadline) Abort(name, violation);
@@ -566,10 +568,18 @@ void Sim::RunCalmPhase() {
 }
 
 void Sim::AwaitRecovery(Instant calm_from) {
-  const auto find_violation = [this]() -> std::string {
-    if (judge_.known_failure().has_value()) return "";
+  const auto exemption = [this](NodeId id) -> const char* {
+    if (judge_.known_failure().has_value()) return "the run has continued past a failure";
+    return node(id).disk_model().damaged() ? "the node's disk is damaged" : nullptr;
+  };
+  for (const NodeId id : nodes()) {
+    if (FindNode(id) == nullptr) continue;
+    const char* const reason = exemption(id);
+    reason == nullptr ? tally(kNodesRecover).Judged() : tally(kNodesRecover).Exempt(reason);
+  }
+  const auto find_violation = [&]() -> std::string {
     for (const NodeId id : nodes()) {
-      if (FindNode(id) == nullptr || node(id).disk_model().damaged()) continue;
+      if (FindNode(id) == nullptr || exemption(id) != nullptr) continue;
       const std::optional<ProcessExit>& exit = last_exit(id);
       if (exit.has_value() && (!running(id) || now() - exit->at < kStableAfter))
         return node(id).name() + " keeps exiting after the faults have ended: " + exit->why;
@@ -643,7 +653,10 @@ std::optional<Death> Sim::RunCaught(absl::FunctionRef<void()> code) {
 
 std::string Sim::Evaluate(const NamedPredicate& oracle) {
   running_->oracle = oracle.name;
+  Tally& counted = tally(oracle.name);
+  const uint64_t before = counted.cases();
   std::string violation = oracle.condition();
+  if (counted.cases() == before) counted.Judged();
   running_->oracle = {};
   return violation;
 }
@@ -670,6 +683,8 @@ void Sim::CheckLatencies() {
     const LatencyVerdict verdict =
         CheckLatencyBound(bound, description_->workload->Totals().requests, now());
     running_->windows[verdict.condition] = verdict.has_requests;
+    Tally& windows = tally(kLatencyBoundName);
+    if (!windows.ExemptIf(!verdict.has_requests, "the window has no request")) windows.Judged();
     if (verdict.violation.empty() || judge_.failed()) continue;
     Fail(kLatencyBoundName, verdict.violation + description_->workload->Blame(verdict.request));
   }
@@ -730,6 +745,8 @@ RunResult Sim::Result() {
   }
   if (sometimes_.has_value()) result.sometimes = sometimes_->counts();
   result.counters = counters_;
+  result.oracles = judge_.tallies();
+  std::erase_if(result.oracles, [](const auto& named) { return named.second.cases() == 0; });
   if (settings_.choices) result.choices = decisions_.made();
   result.trace_log = hash_.log();
   if (paxsim::Trace* const trace = settings_.recording) {

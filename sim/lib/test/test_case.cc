@@ -86,7 +86,8 @@ struct Copier {
   PAXSIM_COPY_FIELDS(TestOutcome, result, written_out, depends_on_disk, log, trace)
   PAXSIM_COPY_FIELDS(RunResult, failure, allowed, hash, events, ended_at, answered, unknown,
                      not_done, faults, sometimes, counters, conditions, choices, log, latencies,
-                     performance)
+                     performance, oracles)
+  PAXSIM_COPY_FIELDS(Tally, judged, exempt)
   PAXSIM_COPY_FIELDS(Failure, oracle, what, moment, stack)
   PAXSIM_COPY_FIELDS(Restriction, purpose, kept)
   PAXSIM_COPY_FIELDS(Plan, faults, operations, restrictions, calm_time, variation, fault_time)

@@ -428,7 +428,7 @@ uint32_t StateSpace::Judge(uint32_t history, const Reaction& reaction,
   if (reaction.output.told.empty()) return history;
   const std::pair known(history, reaction.number);
   if (const auto at = judged_.find(known); at != judged_.end()) return at->second;
-  if (judge_.failed()) judge_ = sim::Judge([] { return Moment(); });
+  judge_.ClearFailure();
   ObjectTrack& track = oracles_.ledger().Of(kObject);
   track = histories_.items[history];
   for (const SmallReplica::Told& one : reaction.output.told) {

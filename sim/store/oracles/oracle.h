@@ -203,6 +203,12 @@ class Oracle {
   // Returns the operations of the clients. With whole nodes, this history has no objects.
   History& history() const { return *context_.history; }
   Instant Now() const;
+  // Returns the tally of this oracle, or that of one of its rules. The second function looks its
+  // name up, so keep its result.
+  Tally& tally() const { return tally_; }
+  Tally& tally(const std::string& rule) const {
+    return context_.judge->tally(context_.name + (": " + rule));
+  }
 
   // These functions fail the run. In the failure message, `what` follows the name of the replica or
   // of the sender, if there is one.
@@ -218,6 +224,7 @@ class Oracle {
   void Ignore() { has_ignored_ = true; }
 
   const Context context_;
+  Tally& tally_ = context_.judge->tally(context_.name);
   bool has_ignored_ = false;  // This tells Oracles::Notify not to report the last event again.
 };
 

@@ -15,6 +15,7 @@ std::vector<OraclePromise>& ListedPromises() {
 ORACLE_PROMISE(kListedExpected, "expected answer",
                "An operation has one of the outcomes that the scenario expects.");
 ORACLE_PROMISE(kListedCheck, "check", "No assertion of the store's own code fails.");
+ORACLE_PROMISE(kListedException, "exception", "No exception escapes from the code of a run.");
 ORACLE_PROMISE(kListedAlways, "always",
                "Each condition that the scenario's Lua program passes to always() is true.");
 ORACLE_PROMISE(

@@ -91,6 +91,12 @@ struct SometimesRow {
   uint64_t count = 0;
 };
 
+// The cases of an oracle, or of one of its rules, in all runs except the canaries.
+struct OracleRow {
+  Tally tally;
+  uint64_t runs = 0;  // the runs in which it has judged any case
+};
+
 // The runs that continued past a violation that contains `text` (--continue-past). A run counts
 // only for the first such violation.
 struct KnownFailureRow {
@@ -139,6 +145,7 @@ struct CampaignReport {
   // The kinds of faults that the program has, including all that were injected.
   std::vector<Catalogue::Kind> fault_kinds;
   std::vector<Catalogue::Counter> counters;  // the counters that have their own column
+  std::map<std::string, OracleRow> oracles;  // by name
   Timing timing;
 
   // A campaign passes if no run has failed or is missing, the canaries were found, every `when` has

@@ -33,6 +33,17 @@ std::vector<const SometimesRow*> NeverReached(const CampaignReport& report) {
   return never;
 }
 
+uint64_t JudgedPercent(const Tally& tally) {
+  return tally.judged == 0 ? 0 : tally.judged * 100 / tally.cases();
+}
+
+std::vector<std::pair<std::string, OracleRow>> OraclesByShare(const CampaignReport& report) {
+  std::vector<std::pair<std::string, OracleRow>> rows(report.oracles.begin(), report.oracles.end());
+  std::ranges::stable_sort(rows, {},
+                           [](const auto& row) { return JudgedPercent(row.second.tally); });
+  return rows;
+}
+
 size_t FailingScenarios(const CampaignReport& report) {
   return static_cast<size_t>(std::ranges::count_if(report.scenarios, &ScenarioRow::failures));
 }

@@ -19,6 +19,11 @@ Counts OtherCounters(const CampaignReport& report, const ScenarioRow& row);
 
 std::vector<const SometimesRow*> NeverReached(const CampaignReport& report);
 
+// Returns the judged share of the cases in percent, rounded down, or 0 if there are no cases.
+uint64_t JudgedPercent(const Tally& tally);
+// Returns the oracles, those with the smallest judged share first.
+std::vector<std::pair<std::string, OracleRow>> OraclesByShare(const CampaignReport& report);
+
 size_t FailingScenarios(const CampaignReport& report);
 // The index of the row for a path, or nothing.
 std::optional<size_t> RowOf(const CampaignReport& report, const std::string& path);

@@ -126,6 +126,13 @@ void AddSometimes(const CampaignReport& report, ordered_json* json) {
   (*json)["never_reached"] = std::move(never);
 }
 
+ordered_json OraclesJson(const CampaignReport& report) {
+  ordered_json json = ordered_json::object();
+  for (const auto& [name, row] : report.oracles)
+    json[name] = {{"judged", row.tally.judged}, {"exempt", row.tally.exempt}, {"runs", row.runs}};
+  return json;
+}
+
 ordered_json TimingJson(const CampaignReport& report) {
   ordered_json scenarios = ordered_json::object();
   const std::vector<uint64_t>& cpu = report.timing.scenario_cpu_us;
@@ -193,6 +200,7 @@ std::string CampaignJson(const CampaignReport& report) {
   AddFailures(report, &json);
   json["canaries"] = CanariesJson(report.canaries);
   AddSometimes(report, &json);
+  json["oracles"] = OraclesJson(report);
   json["waits"] = WaitsJson(report);
   json["latencies"] = LatenciesJson(report);
   json["timing"] = TimingJson(report);

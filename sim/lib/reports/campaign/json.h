@@ -38,6 +38,7 @@ namespace paxsim::reports {
 //                    scenario, runs, found, expected_permille
 //   sometimes        null if not counted, or {branch: number}
 //   sometimes_required, never_reached[]
+//   oracles          {name: judged, exempt {reason: number}, runs (in which it judged any case)}
 //   waits            null if nodes were simulated, or [] of fault, times, struck_ms, others_ms: the
 //                    longest waits of clients for an answer
 //   latencies[]      at simulated nodes that were healthy: others (their fault), answers, mean_us,

@@ -366,6 +366,22 @@ TemplateData SometimesSection(const CampaignReport& report) {
           {"reached_count", GroupedIfAny(reached.size())}};
 }
 
+TemplateData OraclesSection(const CampaignReport& report) {
+  if (report.oracles.empty()) return nullptr;
+  TemplateData rows;
+  for (const auto& [name, row] : OraclesByShare(report)) {
+    TemplateData reasons;
+    for (const auto& [reason, count] : row.tally.exempt)
+      reasons.push_back({{"reason", reason}, {"count", AmountIfAny(count)}});
+    rows.push_back({{"name", name},
+                    {"runs", Grouped(row.runs)},
+                    {"judged", AmountIfAny(row.tally.judged)},
+                    {"percent", std::to_string(JudgedPercent(row.tally))},
+                    {"reasons", reasons}});
+  }
+  return {{"rows", rows}};
+}
+
 double ExpectedFinds(const CanaryRow& row) {
   return Fraction(row.runs * row.expected_permille, 1000);
 }
@@ -439,18 +455,14 @@ std::string CampaignPage(const CampaignReport& report) {
   constexpr size_t kTitleMax = 60;
   const std::string title =
       "Campaign " + Headline(report) + ": " + Shortened(report.title, kTitleMax);
-  const TemplateData data = {{"header", HeaderSection(report)},
-                             {"tiles", TilesSection(report)},
-                             {"confidence", ConfidenceSection(report)},
-                             {"failures", FailuresSection(report)},
-                             {"scenarios", ScenariosSection(report)},
-                             {"faults", FaultsSection(report)},
-                             {"waits", WaitsSection(report)},
-                             {"latencies", LatenciesSection(report)},
-                             {"coverage", CoverageSection(report)},
-                             {"sometimes", SometimesSection(report)},
-                             {"canaries", CanariesSection(report.canaries)},
-                             {"repeat", RepeatSection(report)}};
+  const TemplateData data = {
+      {"header", HeaderSection(report)},         {"tiles", TilesSection(report)},
+      {"confidence", ConfidenceSection(report)}, {"failures", FailuresSection(report)},
+      {"scenarios", ScenariosSection(report)},   {"faults", FaultsSection(report)},
+      {"waits", WaitsSection(report)},           {"latencies", LatenciesSection(report)},
+      {"coverage", CoverageSection(report)},     {"oracles", OraclesSection(report)},
+      {"sometimes", SometimesSection(report)},   {"canaries", CanariesSection(report.canaries)},
+      {"repeat", RepeatSection(report)}};
   return ToHtml({title, kCampaignStyle.text, Render(kCampaignTemplate.text, data)});
 }
 

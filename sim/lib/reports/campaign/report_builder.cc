@@ -112,6 +112,12 @@ void ReportBuilder::AddHonest(const RunRecord& run) {
   }
   for (const auto& [others, latencies] : run.latencies) latencies_[others].Add(latencies);
   AddCounts(run.sometimes, &sometimes_);
+  for (const auto& [name, tally] : run.oracles) {
+    reports::OracleRow& row = report_.oracles[name];
+    row.tally.Judged(tally.judged);
+    AddCounts(tally.exempt, &row.tally.exempt);
+    row.runs += tally.judged > 0 ? 1 : 0;
+  }
   for (reports::KnownFailureRow& row : report_.known_failures) {
     if (row.text == run.known_failure) ++row.runs;
   }
@@ -168,6 +174,10 @@ void ReportBuilder::FinishCounts(reports::CampaignReport* report) const {
   for (const auto& [name, count] : report->all.faults) {
     if (std::ranges::count(report->fault_kinds, name, &Catalogue::Kind::name) > 0) continue;
     report->fault_kinds.push_back({name, kOtherFaults});
+  }
+  for (const std::string& name : header_.catalogue.oracles) {
+    const auto is_rule = [&name](const auto& row) { return row.first.starts_with(name + ": "); };
+    if (std::ranges::none_of(report->oracles, is_rule)) report->oracles.try_emplace(name);
   }
   std::map<std::string, Latencies> latencies = latencies_;
   for (const std::string& others : header_.catalogue.latencies) {

@@ -62,6 +62,26 @@ std::string Branches(const CampaignReport& report, const CampaignFiles& files) {
   return text;
 }
 
+// Lists the oracles that exempt the largest shares, each with its most frequent reason.
+std::string OracleLines(const CampaignReport& report) {
+  constexpr size_t kListedOracles = 5;
+  if (report.oracles.empty()) return "";
+  std::string lines;
+  size_t judging = 0, exempting = 0;
+  for (const auto& [name, row] : OraclesByShare(report)) {
+    const Tally& tally = row.tally;
+    judging += tally.judged > 0 ? 1 : 0;
+    if (tally.cases() == tally.judged || ++exempting > kListedOracles) continue;
+    const auto most = std::ranges::max_element(tally.exempt, {}, &Counts::value_type::second);
+    lines += absl::StrFormat("  %s: %s judged, %s exempt (most often: %s)\n", Shown(name),
+                             Grouped(tally.judged), Grouped(tally.cases() - tally.judged),
+                             Shown(most->first));
+  }
+  if (exempting > kListedOracles)
+    lines += absl::StrFormat("  and %d more with exempt cases\n", exempting - kListedOracles);
+  return absl::StrFormat("%d of %d oracles judged cases\n", judging, report.oracles.size()) + lines;
+}
+
 std::string Unjudged(const CampaignReport& report) {
   std::string text;
   for (const std::string& part : report.unjudged) text += "not judged  " + Shown(part) + "\n";
@@ -118,7 +138,8 @@ std::string CampaignTable(const CampaignReport& report) {
 }
 
 std::string CampaignText(const CampaignReport& report, const CampaignFiles& files) {
-  return File("commit", report.commit) + Branches(report, files) + CanariesLine(report.canaries) +
+  return File("commit", report.commit) + Branches(report, files) + OracleLines(report) +
+         CanariesLine(report.canaries) +
          absl::StrFormat("hash of all traces %016x\n", report.trace_hash) + Groups(report, files) +
          KnownLines(report) + Unjudged(report) + Verdict(report) + File("page", files.page) +
          File("JUnit", files.junit) + File("JSON", files.json);

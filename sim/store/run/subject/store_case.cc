@@ -12,6 +12,7 @@
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/node_fault.h"
 #include "sim/store/oracles/probe/power_cut_probe.h"
+#include "sim/store/oracles/promise.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/planted.h"
@@ -81,6 +82,9 @@ Catalogue StoreCatalogue() {
       {kProbedImagesCounter, "power cuts tried", "Power cuts",
        "images of disks, as a cut may leave them, from which recovery was tried"}};
   for (const std::string_view name : kNodeFaultNames) catalogue.latencies.emplace_back(name);
+  catalogue.oracles = OracleNames();
+  // Assertions and exceptions fail a run too, but they have no cases to count.
+  for (const char* name : {"check", "exception"}) std::erase(catalogue.oracles, name);
   return catalogue;
 }
 
