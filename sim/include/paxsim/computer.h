@@ -106,9 +106,6 @@ class Computer : public ::paxsim::Process {
   // next start resets this.
   void MarkServing();
   bool serves() const override;
-  // Makes one read of the disk fail: the next one if `ordinal` is 1, the one after it if it is 2,
-  // and so on. This replaces an earlier call, so 0 cancels that.
-  void FailRead(uint32_t ordinal) { reads_until_error_ = ordinal; }
 
   // --- The files, as an administrator sees them. These functions take no time, ignore disk faults,
   // and work whether or not a process runs. Changes are durable at once. Paths are absolute. ---
@@ -133,7 +130,6 @@ class Computer : public ::paxsim::Process {
   std::unique_ptr<SimSystem> system_;  // null unless a process of a command exists
   std::optional<int> code_;
   bool serving_ = false;
-  uint32_t reads_until_error_ = 0;
 };
 
 // A deterministic model of TLS (paxsim/runtime/tls.h). It has the records, the round trips and the

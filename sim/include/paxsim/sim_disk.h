@@ -22,6 +22,7 @@
 #include <paxsim/decisions.h>
 #include <paxsim/detail/sim_disk_syncs.h>
 #include <paxsim/event_queue.h>
+#include <paxsim/io_errors.h>
 #include <paxsim/runtime/counter.h>
 #include <paxsim/runtime/disk.h>
 #include <paxsim/sim_disk_file.h>
@@ -106,6 +107,7 @@ struct DiskCounters {
   uint64_t names_lost = 0;
   // The number of reads that failed because of an injected fault.
   uint64_t failed_reads = 0;
+  uint64_t failed_calls = 0;  // injected errors of calls other than reads and syncs of files
   uint64_t misreads = 0;
   uint64_t refused_writes = 0;  // writes that failed because the disk was full
   uint64_t lost_writes = 0;
@@ -130,6 +132,7 @@ inline constexpr CounterField<DiskCounters> kDiskWork[] = {
 inline constexpr CounterField<DiskCounters> kDiskFaults[] = {
     {"syncs failed", &DiskCounters::failed_syncs},
     {"reads failed", &DiskCounters::failed_reads},
+    {"other calls failed", &DiskCounters::failed_calls},
     {"reads misdirected", &DiskCounters::misreads},
     {"without space", &DiskCounters::refused_writes},
     {"bits flipped", &DiskCounters::flipped_bits},
@@ -206,6 +209,8 @@ class DiskModel {
   // Makes the next `count` file syncs fail. Some of their pages become durable. The others never
   // will, although the cache still shows them and a later sync reports success.
   void FailNextSyncs(uint32_t count) { armed_.failed_syncs += count; }
+  // Lets `errors`, which must outlive the model, decide which single calls fail.
+  void set_io_errors(IoErrors* errors) { io_errors_ = errors; }
   // Makes the next `count` reads fail.
   void FailNextReads(uint32_t count) { armed_.failed_reads += count; }
   // Makes the next `count` reads return the bytes of another place in the file.
@@ -279,14 +284,16 @@ class DiskModel {
 
   // Returns true if a fault may have changed or lost data that the disk had reported as durable.
   bool damaged() const;
-  // Returns the number of failed syncs, failed reads and misdirected reads so far.
+  // Returns the number of injected input/output errors and misdirected reads so far.
   uint64_t errors_given() const {
-    return counters_.failed_syncs + counters_.failed_reads + counters_.misreads;
+    return counters_.failed_syncs + counters_.failed_reads + counters_.failed_calls +
+           counters_.misreads;
   }
 
   // --- For oracles and tests ---
 
-  // A scope guard that disables read faults, so that a check can read the disk undisturbed.
+  // A scope guard that disables read faults and IoErrors, so that a check can read the disk
+  // undisturbed.
   class QuietReads {
    public:
     explicit QuietReads(DiskModel* disk) : disk_(disk) { ++disk_->quiet_; }
@@ -361,6 +368,10 @@ class DiskModel {
   std::optional<DiskPlace> DrawStrayPlace(uint64_t length);
   void WriteOverStray(const SimDiskFile* file, uint64_t offset, std::string_view bytes);
   absl::Status BeforeRead(const SimDiskFile& file, uint64_t* offset, uint64_t length);
+  bool Fails(IoCall call) {
+    return quiet_ == 0 && io_errors_ != nullptr && io_errors_->Fails(call);
+  }
+  absl::Status ReportFailed(IoCall call, std::string_view name);
   absl::Status CheckNotFull(std::string_view file);
   uint64_t TakeRoom(uint64_t bytes);
   RandomStream Choose(Purpose purpose);
@@ -390,6 +401,7 @@ class DiskModel {
   absl::AnyInvocable<void(std::string)> on_operation_;
   BoundaryHook on_boundary_;
   DeterminismHash* hash_ = nullptr;
+  IoErrors* io_errors_ = nullptr;
   SyncObserver* sync_observer_ = nullptr;
   SyncNumber syncs_asked_;
   MountId mount_{1};  // the current mount id; a SimDisk with an older id is invalid
@@ -437,6 +449,8 @@ class SimDisk : public Disk {
   // Returns an error if the process that mounted this disk has ended, or if the disk has crashed or
   // been replaced since.
   absl::Status Check() const;
+  // Counts `call` on the file `name`. Returns the error of Check, or one that IoErrors injects.
+  absl::Status BeginCall(IoCall call, std::string_view name) const;
 
  private:
   friend class DiskModel;

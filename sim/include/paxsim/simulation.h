@@ -120,6 +120,7 @@ class Simulation : private DecisionSink {
   void StallDisk(NodeId node, Duration length);
   void SetDisk(NodeId node, const DiskOptions& options);
   void FailNextSync(NodeId node);
+  IoErrors& io_errors(NodeId machine) { return MachineOf(machine).io_errors; }
 
   // Ends the process, network, clock and disk faults: links are restored, clocks stop drifting,
   // disks are fast, and all nodes run.
@@ -243,6 +244,7 @@ class Simulation : private DecisionSink {
     std::vector<Host*> hosts = {};
     bool replace_at_start = false;
     std::optional<ProcessExit> last_exit = {};
+    IoErrors io_errors = {};
   };
   // Registers a new host of the machine, and returns its shard id.
   ShardNumber Attach(NodeId node, Host* host);

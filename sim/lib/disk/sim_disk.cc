@@ -265,6 +265,9 @@ class SimDisk::OpenFile : public File {
 
   absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {
     RETURN_IF_ERROR(disk_->Check());
+    const bool fails = disk_->model_->Fails(IoCall::kWrite);
+    if (fails)
+      bytes = bytes.substr(0, disk_->model_->Choose(purposes::kStrayWrite).Below(bytes.size() + 1));
     const uint64_t end = offset + bytes.size();
     const uint64_t grows = end > file_->size() ? end - file_->size() : 0;
     const uint64_t lacks = grows - disk_->model_->TakeRoom(grows);
@@ -277,6 +280,7 @@ class SimDisk::OpenFile : public File {
     disk_->model_->Hash(bytes, offset);
     if (!bytes.empty()) file_->Write(offset, bytes);
     if (!bytes.empty() && grows > lacks) Journal(Ext4Journal::Change::kAppend);
+    if (fails) return disk_->model_->ReportFailed(IoCall::kWrite, file_->name());
     return lacks == 0 ? absl::OkStatus() : disk_->model_->CheckNotFull(file_->name());
   }
 
@@ -316,12 +320,12 @@ class SimDisk::OpenFile : public File {
   }
 
   absl::StatusOr<uint64_t> Size() const override {
-    RETURN_IF_ERROR(disk_->Check());
+    RETURN_IF_ERROR(disk_->BeginCall(IoCall::kStat, file_->name()));
     return file_->size();
   }
 
   absl::Status Truncate(uint64_t size) override {
-    RETURN_IF_ERROR(disk_->Check());
+    RETURN_IF_ERROR(disk_->BeginCall(IoCall::kTruncate, file_->name()));
     RETURN_IF_ERROR(CheckSpace(size));
     if (size == file_->size()) return absl::OkStatus();
     ReportOperation(disk_->model_->on_operation_, "resizes ", file_->name(), " from ",
@@ -349,6 +353,7 @@ class SimDisk::OpenFile : public File {
   PendingSyncs::Asked Ask() {
     DiskModel& model = *disk_->model_;
     if (model.on_sync_asked_) model.on_sync_asked_();
+    if (model.Fails(IoCall::kSync)) model.FailNextSyncs(1);
     PendingSyncs::Asked asked{file_->next_operation(), model.armed_.failed_syncs > 0};
     if (asked.fails) --model.armed_.failed_syncs;
     asked.number = model.BeginSync();
@@ -375,6 +380,8 @@ SimDisk::SimDisk(DiskModel* model)
       mount_(model->mount_),
       life_(model->queue_->life(model->actor_)),
       directory_syncs_(model->queue_, model->actor_, [model](const PendingSyncs::Asked& asked) {
+        if (model->Fails(IoCall::kSyncDirectory))
+          return model->ReportFailed(IoCall::kSyncDirectory, "./" + asked.folder.value_or(""));
         model->AtBoundary();
         ReportOperation(model->on_operation_, "has synced the directory ./",
                         asked.folder.value_or(""));
@@ -398,8 +405,13 @@ absl::Status SimDisk::Check() const {
   return absl::FailedPreconditionError("disk: the process that opened it has ended");
 }
 
-absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenMode mode) {
+absl::Status SimDisk::BeginCall(IoCall call, std::string_view name) const {
   RETURN_IF_ERROR(Check());
+  return model_->Fails(call) ? model_->ReportFailed(call, name) : absl::OkStatus();
+}
+
+absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenMode mode) {
+  RETURN_IF_ERROR(BeginCall(IoCall::kOpen, name));
   if (!has_folders_ && !ValidName(name)) {
     return absl::InvalidArgumentError(std::string(name) + ": not a file name");
   }
@@ -418,7 +430,7 @@ absl::StatusOr<std::unique_ptr<File>> SimDisk::Open(std::string_view name, OpenM
 }
 
 absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
-  RETURN_IF_ERROR(Check());
+  RETURN_IF_ERROR(BeginCall(IoCall::kRename, from));
   if (!has_folders_ && !ValidName(to))
     return absl::InvalidArgumentError(std::string(to) + ": not a file name");
   const SimDirectory::FilePtr file = model_->directory_.Find(from);
@@ -435,7 +447,7 @@ absl::Status SimDisk::Rename(std::string_view from, std::string_view to) {
 }
 
 absl::Status SimDisk::Remove(std::string_view name) {
-  RETURN_IF_ERROR(Check());
+  RETURN_IF_ERROR(BeginCall(IoCall::kRemove, name));
   const SimDirectory::FilePtr file = model_->directory_.Find(name);
   if (file == nullptr) return NotFound(name);
   // The old contents of a folder must not reappear in a later folder of the same name.
@@ -450,7 +462,7 @@ absl::Status SimDisk::Remove(std::string_view name) {
 }
 
 absl::StatusOr<std::vector<std::string>> SimDisk::List() const {
-  RETURN_IF_ERROR(Check());
+  RETURN_IF_ERROR(BeginCall(IoCall::kList, "."));
   std::vector<std::string> names;
   for (const auto& [name, file] : model_->directory_.cached()) names.push_back(name);
   return names;
@@ -707,6 +719,16 @@ void DiskModel::ClearFaults() {
   stalled_until_ = {};
 }
 
+absl::Status DiskModel::ReportFailed(IoCall call, std::string_view name) {
+  ++counters_.failed_calls;
+  // A program may take EIO from an open for a damaged file, so that call fails with EMFILE.
+  const bool opens = call == IoCall::kOpen;
+  const std::string error = std::string(name) + ": " + std::string(ToString(call)) +
+                            (opens ? ": Too many open files" : ": input/output error");
+  ReportOperation(on_operation_, "fails with ", error);
+  return opens ? absl::ResourceExhaustedError(error) : absl::DataLossError(error);
+}
+
 bool DiskModel::damaged() const {
   if (damaged_ || !stray_.empty()) return true;
   if (counters_.lying_syncs == 0) return false;
@@ -876,7 +898,7 @@ absl::Status DiskModel::BeforeRead(const SimDiskFile& file, uint64_t* offset, ui
   if (quiet_ > 0) return absl::OkStatus();
   ++reads_;
   if (on_read_) on_read_();
-  if (file.IsUnreadable(*offset, length)) {
+  if (Fails(IoCall::kRead) || file.IsUnreadable(*offset, length)) {
     ++counters_.failed_reads;
     return absl::DataLossError(file.name() + ": read: input/output error");
   }

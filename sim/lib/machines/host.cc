@@ -19,6 +19,7 @@ Host::Host(Simulation* simulation, NodeId node, std::string name)
     return [this, milestone](auto...) { simulation_->Reach(node_, milestone); };
   };
   disk_.set_hash(&simulation->hash());
+  disk_.set_io_errors(&simulation->io_errors(node));
   disk_.set_on_durable(reach(milestones::kSyncs));
   disk_.set_on_sync_asked(reach(milestones::kAsksForSync));
   disk_.set_on_directory_sync_asked(reach(milestones::kChangesFiles));

@@ -341,6 +341,7 @@ void Simulation::HealAll() {
     SetDrift(node, PartsPerMillion(0));
     SetDisk(node, normal_disk_);
     for (Host* host : hosts(node)) host->disk().ClearFaults();
+    io_errors(node).Clear();
     MachineOf(node).supervisor.Reset();
     Resume(node);
     Start(node);

@@ -48,6 +48,7 @@ class Wakeup {
 
 namespace {
 
+absl::Status OutOfDescriptors() { return absl::UnavailableError("Too many open files"); }
 absl::Status StreamsEnded() { return absl::UnavailableError("The process has ended"); }
 
 }  // namespace
@@ -63,6 +64,7 @@ struct ProcessStreams::Loop {
     const Occasion occasion = process->choices->Next(process->actor.value(), simulation.now());
     return simulation.decisions().At(purpose, occasion, process->actor);
   }
+  bool Fails(IoCall call) const { return process->io_errors->Fails(call); }
 
   const std::shared_ptr<const StreamProcess> process;
   Executor* executor;  // null after Close
@@ -254,6 +256,8 @@ class ProcessStreams::SimListener : public Listener, public Waiter {
     if (done_ != nullptr && loop_->open()) wakeup_.Request(*loop_->executor);
   }
   void FinishAccept() {
+    if (loop_->open() && loop_->Fails(IoCall::kAccept))
+      return std::exchange(done_, nullptr)(OutOfDescriptors());
     if (std::unique_ptr<Stream> stream = TryAccept())
       std::exchange(done_, nullptr)(std::move(stream));
   }
@@ -284,9 +288,10 @@ class ProcessStreams::Attempt : public Pending, public Waiter {
     const Connection* const socket = connection();
     if (socket == nullptr) return;
     StreamDone done = std::exchange(done_, nullptr);
-    if (socket->established())
+    const bool fails = loop_->Fails(IoCall::kConnect);
+    if (socket->established() && !fails)
       return std::move(done)(std::make_unique<SimStream>(loop_, ReleaseSocket()));
-    const absl::Status error = socket->error();
+    const absl::Status error = fails ? OutOfDescriptors() : socket->error();
     loop_->process->sockets->Close(ReleaseSocket());
     std::move(done)(error);
   }
@@ -311,6 +316,7 @@ class ProcessStreams::Query : public Pending, public Waiter {
   void Finish() {
     if (!loop_->open()) return;
     LookUpDone done = std::exchange(done_, nullptr);
+    if (loop_->Fails(IoCall::kLookUp)) return std::move(done)(OutOfDescriptors());
     std::vector<std::string> addresses = loop_->process->sockets->Resolve(host_);
     if (addresses.empty()) return std::move(done)(absl::UnavailableError("Host not found"));
     std::move(done)(std::move(addresses));
@@ -330,7 +336,9 @@ absl::StatusOr<std::unique_ptr<Listener>> ProcessStreams::Listen(const std::stri
   const std::vector<std::string> addresses = loop_->process->sockets->Resolve(host);
   auto listener = std::make_unique<SimListener>(loop_);
   const absl::Status bound = addresses.empty() ? absl::UnavailableError("Host not found")
-                                               : listener->Bind({addresses.front(), port});
+                             : loop_->Fails(IoCall::kListen)
+                                 ? OutOfDescriptors()
+                                 : listener->Bind({addresses.front(), port});
   if (bound.ok()) return listener;
   return absl::Status(bound.code(), "cannot listen on " + host + ":" + std::to_string(port) + ": " +
                                         std::string(bound.message()));

@@ -32,6 +32,7 @@ struct StreamProcess {
   Moments* choices;      // numbers the random choices
   ActorId actor;
   Life life;
+  IoErrors* io_errors;
 };
 
 class ProcessStreams : public Streams {

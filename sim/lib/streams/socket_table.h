@@ -45,6 +45,7 @@ class SocketTable {
   void PowerOff();
   void PowerOn();
 
+  NodeId node() const { return node_; }
   const StreamOptions& options() const { return context_.options; }
   // Return the number of connections, and the number of bytes in their buffers.
   size_t connections() const { return connections_.size(); }

@@ -11,8 +11,9 @@ void StreamStack::Open(ActorId process) {
   CHECK_MSG(process_ == nullptr || process_->sockets == nullptr,
             "StreamStack::Open was called while a process is running");
   sockets_.PowerOn();
-  process_ = std::make_shared<StreamProcess>(StreamProcess{
-      simulation_, &sockets_, &choices_, process, simulation_->queue().life(process)});
+  process_ = std::make_shared<StreamProcess>(
+      StreamProcess{simulation_, &sockets_, &choices_, process, simulation_->queue().life(process),
+                    &simulation_->io_errors(sockets_.node())});
 }
 
 std::unique_ptr<ProcessStreams> StreamStack::NewStreams(Executor* executor) {

@@ -14,10 +14,6 @@ Computer::Computer(Simulation* simulation, NodeId id, std::string name, uint32_t
     : Process(simulation, id, std::move(name), nullptr, streams), processors_(processors) {
   stream_stack().OnPowerCut();
   loses_power_while_stopped_ = true;
-  disk_.set_on_read([this] {
-    simulation_->Reach(node_, milestones::kReads);
-    if (reads_until_error_ > 0 && --reads_until_error_ == 0) disk_.FailNextReads(1);
-  });
 }
 
 Computer::~Computer() {

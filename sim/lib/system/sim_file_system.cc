@@ -147,7 +147,7 @@ absl::Status FolderDisk::Remove(std::string_view name) {
 }
 
 absl::StatusOr<std::vector<std::string>> FolderDisk::List() const {
-  RETURN_IF_ERROR(disk_->Check());
+  RETURN_IF_ERROR(disk_->BeginCall(IoCall::kList, folder_));
   if (!folder_.empty() && model_->directory().Find(folder_) == nullptr)
     return absl::NotFoundError("/" + folder_ + ": open: No such file or directory");
   std::vector<std::string> names = NamesIn(*model_, folder_);
@@ -286,6 +286,7 @@ absl::StatusOr<std::unique_ptr<SequentialFile>> SimFileSystem::Open(const std::s
 }
 
 absl::StatusOr<FileInfo> SimFileSystem::Stat(const std::string& path) {
+  RETURN_IF_ERROR(disk_->BeginCall(IoCall::kStat, path));
   ASSIGN_OR_RETURN(const Entry entry, Resolve(path, "stat"));
   if (!entry.exists) return kNoSuchFile.At(path, "stat");
   return FileInfo{.is_directory = entry.is_folder,
@@ -294,6 +295,7 @@ absl::StatusOr<FileInfo> SimFileSystem::Stat(const std::string& path) {
 }
 
 absl::StatusOr<std::vector<std::string>> SimFileSystem::List(const std::string& path) {
+  RETURN_IF_ERROR(disk_->BeginCall(IoCall::kList, path));
   ASSIGN_OR_RETURN(const std::string folder, ResolveFolder(path, "list"));
   std::vector<std::string> names = NamesIn(*model_, folder);
   for (std::string& name : names) {

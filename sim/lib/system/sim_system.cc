@@ -223,6 +223,7 @@ int ProcessIdOf(const ::paxsim::Process& process) {
 
 bool SimConsole::Print(std::string_view text) {
   if (process_->ended()) return false;
+  if (process_->simulation().io_errors(process_->id()).Fails(IoCall::kPrint)) return false;
   output_ += text;
   return true;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/status_macros.h"
 #include "tests/sim/system/two_computers.h"
 
 namespace paxosstore::sim {
@@ -17,6 +18,33 @@ absl::Status WriteAndSync(FileSystem& files, const std::string& path) {
   const std::unique_ptr<SequentialFile> file = files.Open(path, kOverwrite).value();
   EXPECT_TRUE(file->Append("new").ok());
   return file->Sync();
+}
+
+TEST(ComputerFilesTest, EachCallCanFailOnce) {
+  const auto use_files = [](FileSystem& files) -> absl::Status {
+    ASSIGN_OR_RETURN(const auto file, files.Open("/a", kOverwrite));
+    RETURN_IF_ERROR(file->Append("new"));
+    RETURN_IF_ERROR(file->Sync());
+    RETURN_IF_ERROR(files.Rename("/a", "/b"));
+    RETURN_IF_ERROR(files.SyncDirectory("/"));
+    RETURN_IF_ERROR(files.List("/").status());
+    RETURN_IF_ERROR(files.Stat("/b").status());
+    ASSIGN_OR_RETURN(const auto renamed, files.Open("/b", kRead));
+    RETURN_IF_ERROR(renamed->Read(3).status());
+    return files.Remove("/b");
+  };
+  for (size_t call = 0; call <= static_cast<size_t>(IoCall::kSyncDirectory); ++call) {
+    const std::string name(kIoCallNames[call]);
+    TwoComputers run;
+    run.simulation.io_errors(run.server.id()).Arm(static_cast<IoCall>(call), 1);
+    run.Start(run.server, [&](System& system) {
+      EXPECT_NE(use_files(system.files()).ToString().find(name + ": "), std::string::npos) << name;
+      EXPECT_TRUE(use_files(system.files()).ok()) << name;
+      return 0;
+    });
+    run.Settle();
+    EXPECT_EQ(run.server.disk_model().errors_given(), 1u) << name;
+  }
 }
 
 TEST(ComputerFilesTest, PowerCutKeepsOnlyWhatIsSynced) {

@@ -15,26 +15,27 @@ namespace {
 using Role = NodeReplicas::Role;
 using EditOfFiles = std::function<void(std::vector<MachineFiles>&)>;
 
-// Starts `node` again and again, each time with another of its reads failing once. A check
-// that takes a read error for a missing file would let the node start.
-void StartWithReadErrors(Mistake& mistake, NodeId node) {
-  constexpr uint32_t kReadsMax = 200;
+// Starts `node` again and again, each time with another instance of `call` failing. A check that
+// takes an error for a missing file would let the node start.
+void StartWithErrors(Mistake& mistake, NodeId node, IoCall call) {
+  constexpr uint32_t kCallsMax = 200;
   NodeCluster& cluster = mistake.cluster();
   Computer& computer = cluster.computer(node);
-  for (uint32_t read = 1; read <= kReadsMax; ++read) {
-    const uint64_t errors = computer.disk_model().counters().failed_reads;
+  IoErrors& errors = cluster.io_errors(node);
+  for (uint32_t ordinal = 1; ordinal <= kCallsMax; ++ordinal) {
+    const uint64_t failed = errors.failed();
     uint64_t start = 0;
     mistake.desk().Act([&] {
       cluster.KillProcess(node);
-      computer.FailRead(read);
+      errors.Arm(call, ordinal);
       cluster.Start(node);
       start = computer.starts();
     });
     const auto has_ended = [&] { return !computer.busy() || computer.starts() != start; };
     if (!mistake.desk().WaitUntil(has_ended, Milliseconds(1500))) break;
-    if (computer.disk_model().counters().failed_reads == errors) break;
+    if (errors.failed() == failed) break;
   }
-  computer.FailRead(0);
+  errors.Clear();
 }
 
 // Starts `nodes` with the files that `edit` makes. Each must refuse to start, say `cause`, and
@@ -64,9 +65,10 @@ void ExpectRefusedAtStart(Mistake& mistake, const std::vector<NodeId>& nodes,
     };
     mistake.Expect(has_decided, kMistakeRefusedName,
                    name + " does not exit with the message \"" + cause + "\"");
-    StartWithReadErrors(mistake, node);
+    for (const IoCall call : {IoCall::kRead, IoCall::kOpen, IoCall::kStat, IoCall::kList})
+      StartWithErrors(mistake, node, call);
     if (mistake.HasLogged(node, " ready: "))
-      mistake.Fail(kMistakeRefusedName, name + " serves after a read error");
+      mistake.Fail(kMistakeRefusedName, name + " serves after an input/output error");
   }
   const std::vector<MachineFiles> left = mistake.Reboot(nodes, [&](auto& files) {
     files = own;
