@@ -32,20 +32,22 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
     KeySpace::AddUnusualKeys(desk);
     backup.all_keys = KeySpace::Read(desk, "before `backup`");
   }
-  bool kills = random.Below(3) == 2;
+  bool wants_fault = random.Below(3) == 2;
   const bool is_taken = Insist(desk, "take a backup", [&] {
     OperatorDesk::Invocation invocation{
         {"backup", DrawMemberAddress(desk), WorkPath(kBackupFile), "--timeout", "30"}};
-    if (std::exchange(kills, false)) invocation.kill_after = DrawKillTime(desk);
-    OperatorDesk::Outcome outcome = desk.Run(invocation);
+    const bool has_fault = std::exchange(wants_fault, false);
+    if (has_fault) invocation.fault_after = DrawFaultTime(desk);
+    OperatorDesk::Outcome outcome =
+        has_fault ? desk.Run(invocation) : RunWithIoErrors(desk, invocation);
     const bool has_file = outcome.files.contains(kBackupFile);
     if (outcome.code.has_value() && has_file != (outcome.code == 0)) {
       cluster.judge().Fail(kCommandsDoWhatTheySayName, std::string("`backup` leaves ") +
                                                            (has_file ? "a" : "no") +
                                                            " file after " + Describe(outcome));
     }
-    if (outcome.code.value_or(0) != 0 && backup.keys.complete() && NothingHinders(cluster, start) &&
-        cluster.status().QuietSince(start))
+    if (outcome.code != 0 && !has_fault && backup.keys.complete() &&
+        NothingHinders(cluster, start) && cluster.status().QuietSince(start))
       cluster.judge().Fail(kCommandsSucceedName, "`backup` ends with " + Describe(outcome));
     // The file appears only when it is complete, so that of a killed command counts too.
     backup.contents = outcome.files[kBackupFile];
@@ -60,18 +62,28 @@ void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
   const Instant start = cluster.now();
   if (backup.all_keys.has_value()) backup.all_keys->Destroy(desk);
   backup.keys.Destroy(desk);
-  const auto run = [&](std::optional<Duration> kill_after) {
-    return desk.Run({{"restore", DrawMemberAddress(desk), WorkPath(kBackupFile)},
-                     {{kBackupFile, backup.contents}},
-                     kill_after});
+  const auto restore = [&] {
+    return OperatorDesk::Invocation{{"restore", DrawMemberAddress(desk), WorkPath(kBackupFile)},
+                                    {{kBackupFile, backup.contents}}};
   };
-  if (desk.Draw("operator's restore").Below(3) == 2) run(DrawKillTime(desk));
-  const bool has_ended = Insist(desk, "restore a backup", [&] {
-    const OperatorDesk::Outcome outcome = run(std::nullopt);
-    if (outcome.code != 0 && NothingHinders(cluster, start))
-      cluster.judge().Fail(kCommandsSucceedName, "`restore` ends with " + Describe(outcome));
-    return StatusOf(outcome);
-  });
+  const auto succeeds_despite_fault = [&] {
+    RandomStream random = desk.Draw("operator's restore");
+    if (random.Below(2) == 0) return false;
+    OperatorDesk::Invocation invocation = restore();
+    if (random.Below(3) == 0) {
+      invocation.io_error = {IoCall::kRead, 1 + random.Below(uint64_t{4} << random.Below(6))};
+    } else {
+      invocation.fault_after = DrawFaultTime(desk);
+    }
+    return desk.Run(invocation).code == 0;
+  };
+  const bool has_ended =
+      succeeds_despite_fault() || Insist(desk, "restore a backup", [&] {
+        const OperatorDesk::Outcome outcome = desk.Run(restore());
+        if (outcome.code != 0 && NothingHinders(cluster, start))
+          cluster.judge().Fail(kCommandsSucceedName, "`restore` ends with " + Describe(outcome));
+        return StatusOf(outcome);
+      });
   if (!has_ended) return;
   const std::string occasion = "after `backup` and `restore`";
   backup.keys.Verify(desk, kCopiesAreCompleteName, occasion);

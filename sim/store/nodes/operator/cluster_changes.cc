@@ -70,7 +70,7 @@ void RunTogether(OperatorDesk& desk, OperatorDesk::Invocation first,
     dry_run.emplace_back("--dry-run");
     first.suspend_after = random.Between({}, desk.Run({dry_run}).took * 5 / 4);
   }
-  const Duration delay = DrawKillTime(desk);
+  const Duration delay = DrawFaultTime(desk);
   bool has_ended = false;
   const std::unique_ptr<Thread> rival = desk.system().StartThread([&] {
     desk.Sleep(delay);
@@ -92,9 +92,9 @@ bool RunCarelessly(OperatorDesk& desk, const ClusterChange& change) {
     RunTogether(desk, InvocationOf(desk, change, {"--timeout", "1"}), second);
     return true;
   }
-  for (uint64_t kills = 1 + random.Below(3); kills > 0; --kills) {
+  for (uint64_t runs = 1 + random.Below(3); runs > 0; --runs) {
     OperatorDesk::Invocation invocation = InvocationOf(desk, change);
-    invocation.kill_after = DrawKillTime(desk);
+    invocation.fault_after = DrawFaultTime(desk);
     desk.Run(invocation);
   }
   desk.Run({{"cluster", "status", DrawMemberAddress(desk)}});
@@ -319,7 +319,7 @@ void ChangeClusterTwiceAtOnce(OperatorDesk& desk, const ChangeRequest& first,
     receivers.insert(change.receivers.begin(), change.receivers.end());
     change.must_be_accepted = false;
     invocations.push_back(InvocationOf(desk, change));
-    invocations.back().kill_after = length;
+    invocations.back().fault_after = length;
   }
   RunTogether(desk, invocations[0], invocations[1]);
   // A step of the second command may still take effect, so the result of the first is not judged.

@@ -68,7 +68,8 @@ OperatorDesk::Invocation WithFolders(NodeCluster& cluster, std::vector<std::stri
 // must serve.
 bool AreFoldersIntact(NodeCluster& cluster, uint64_t starts, NodeId stopped = {}) {
   const DiskCounters counters = cluster.disk_counters();
-  return cluster.starts() == starts && counters.failed_syncs == 0 && counters.refused_writes == 0 &&
+  return cluster.starts() == starts && counters.failed_syncs == 0 && counters.failed_calls == 0 &&
+         counters.refused_writes == 0 &&
          std::ranges::all_of(cluster.status().settled_members(),
                              [&](NodeId node) { return node == stopped || cluster.serving(node); });
 }
@@ -123,7 +124,7 @@ FileTree RecoveredFolder(NodeCluster& cluster, NodeId node, const FileTree& comp
   for (const auto& [path, contents] : FilesBelow(complete, folder)) {
     const bool is_temporary = path.ends_with("-new");
     if (is_temporary || interrupted.contains(folder + path)) continue;
-    cluster.judge().Fail(kCopiesAreCompleteName, "a killed `recover` has left " + folder +
+    cluster.judge().Fail(kCopiesAreCompleteName, "an interrupted `recover` has left " + folder +
                                                      " with an IDENTITY, but without " + path);
   }
   return FilesBelow(interrupted, folder);
@@ -147,7 +148,7 @@ void InspectFolder(OperatorDesk& desk, NodeId node) {
   for (std::vector<std::string>& words : commands) {
     words.push_back(folder.arguments.front());
     if (random.Below(2) == 1) words.push_back("--json");
-    const OperatorDesk::Outcome outcome = desk.Run({words, folder.files});
+    const OperatorDesk::Outcome outcome = RunWithIoErrors(desk, {words, folder.files});
     const std::string name = "`" + words[0] + " " + words[1] + "`";
     if (is_intact && outcome.code != 0)
       cluster.judge().Fail(kCommandsSucceedName, name + " ends with " + Describe(outcome));
@@ -168,7 +169,8 @@ void ExportFolders(OperatorDesk& desk) {
   const KeyBatch keys = KeyBatch::Write(desk);
   const bool is_intact = AreFoldersIntact(cluster, starts, stopped ? stopped->first : NodeId());
   MakeUpForDamage(cluster, sources);
-  const OperatorDesk::Outcome outcome = desk.Run(WithFolders(cluster, {"export"}, sources));
+  const OperatorDesk::Outcome outcome =
+      RunWithIoErrors(desk, WithFolders(cluster, {"export"}, sources));
   if (stopped.has_value()) EnableNode(desk, stopped->first, std::move(stopped->second));
   if (is_intact) JudgeExport(cluster, outcome, keys, is_healthy);
 }
@@ -235,7 +237,7 @@ void RecoverNewCluster(OperatorDesk& desk) {
 
   const bool may_be_incomplete = !has_majority || MakeUpForDamage(cluster, sources);
   if (has_majority)
-    JudgeExport(cluster, desk.Run(WithFolders(cluster, {"export"}, sources)), keys,
+    JudgeExport(cluster, RunWithIoErrors(desk, WithFolders(cluster, {"export"}, sources)), keys,
                 /*is_healthy=*/true);
 
   members.resize(members.size() >= 5 ? 5 : members.size() >= 3 ? 3 : 1);
@@ -256,11 +258,11 @@ void RecoverNewCluster(OperatorDesk& desk) {
   if (!has_majority && random.Below(2) == 0)
     std::erase_if(recover.files,
                   [](const auto& one) { return one.first.find("/lsm-") != std::string::npos; });
-  const OperatorDesk::Outcome outcome = desk.Run(recover);
+  const OperatorDesk::Outcome outcome = RunWithIoErrors(desk, recover);
   // The exit code 1 says that a directory is damaged or lacks the newest elements of an object.
   if (outcome.code != 0 && !(outcome.code == 1 && may_be_incomplete))
     return cluster.judge().Fail(kCommandsSucceedName, "`recover` ends with " + Describe(outcome));
-  const FileTree interrupted = RunAndKill(desk, recover, outcome).files;
+  const FileTree interrupted = RunWithFault(desk, recover, outcome).files;
 
   for (const NodeId node : cluster.nodes())
     cluster.status().SetSettled(node, std::ranges::count(members, node) > 0);

@@ -12,19 +12,19 @@
 namespace paxosstore::sim {
 namespace {
 
-// Runs `join` or `replace`. Sometimes it then returns the outcome of another run, which is killed
-// and repeated among the files that it has left.
+// Runs `join` or `replace`. Sometimes it then returns the outcome of another run, which meets a
+// fault and is repeated among the files that it has left.
 OperatorDesk::Outcome RunWithInterruption(OperatorDesk& desk, OperatorDesk::Invocation invocation) {
-  const OperatorDesk::Outcome whole = desk.Run(invocation);
+  const OperatorDesk::Outcome whole = RunWithIoErrors(desk, invocation);
   if (whole.code != 0 || desk.Draw("operator's carelessness").Below(2) == 0) return whole;
-  invocation.files = RunAndKill(desk, invocation, whole).files;
+  invocation.files = RunWithFault(desk, invocation, whole).files;
   // paxosctl never overwrites a configuration, so the operator deletes one that may be incomplete.
   invocation.files.erase(kConfigFile);
   const OperatorDesk::Outcome repeated = desk.Run(invocation);
   if (repeated.errors.find(kSecretFile) != std::string::npos) {
     desk.cluster().judge().Fail(
         kCommandsSucceedName,
-        "after a kill, `cluster " + invocation.arguments[1] + "` ends with " + Describe(repeated));
+        "after a fault, `cluster " + invocation.arguments[1] + "` ends with " + Describe(repeated));
   }
   return repeated;
 }
@@ -35,8 +35,8 @@ bool WriteMachineFiles(OperatorDesk& desk, const std::string& verb, NodeId node,
                        const std::string& host) {
   NodeCluster& cluster = desk.cluster();
   const ToolFiles model = ToolFilesOf(cluster, DrawMember(desk));
-  OperatorDesk::Outcome token = desk.Run(
-      {{"cluster", "token", WorkPath(kConfigFile), "--out", WorkPath("token")}, model.files});
+  OperatorDesk::Outcome token = RunWithIoErrors(
+      desk, {{"cluster", "token", WorkPath(kConfigFile), "--out", WorkPath("token")}, model.files});
   if (token.code != 0) {
     cluster.judge().Fail(kCommandsSucceedName, "`cluster token` ends with " + Describe(token));
     return false;

@@ -85,6 +85,8 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
       command.environment["PAXOSCTL_CACERT"] = std::string(kConfigDirectory) + "/" + kCaFile;
     }
     machine->set_command(std::move(command));
+    IoErrors& errors = cluster_->io_errors(machine->id()) = {};
+    if (const auto& error = invocation.io_error) errors.Arm(error->first, error->second);
     cluster_->Start(machine->id());
   });
   const Instant start = cluster_->now();
@@ -93,11 +95,13 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
     Sleep(Seconds(1));
     Act([&] { cluster_->Resume(machine->id()); });
   }
-  if (invocation.kill_after.has_value() && !WaitUntil(has_ended, *invocation.kill_after))
-    Act([&] { cluster_->KillProcess(machine->id()); });
+  if (invocation.fault_after.has_value() && !WaitUntil(has_ended, *invocation.fault_after))
+    Disturb(*machine);
   computer_->WaitUntil(has_ended);
-  Outcome outcome{**end, {}, cluster_->now() - start};
+  Outcome outcome{**end, {}, cluster_->now() - start, cluster_->io_errors(machine->id()).calls()};
   Act([&] {
+    if (outcome.code == 0) cluster_->Crash(machine->id());
+    machine->disk_model().ClearFaults();
     outcome.files = machine->ReadTree(kWorkDirectory);
     machine->RemoveTree(kWorkDirectory);
     idle_.push_back(machine);
@@ -105,6 +109,36 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
   Trace("sees " + line + ": " + Describe(outcome));
   CheckNoSecret(*cluster_, line, outcome.output + outcome.errors);
   return outcome;
+}
+
+void OperatorDesk::Disturb(Computer& machine) {
+  const auto for_each_link = [&](absl::FunctionRef<void(NodeId, NodeId)> change) {
+    Act([&] {
+      for (const NodeId node : cluster_->nodes()) {
+        change(machine.id(), node);
+        change(node, machine.id());
+      }
+    });
+  };
+  auto& network = cluster_->network();
+  switch (Draw("fault of the operator's machine").Below(6)) {
+    case 0:
+    case 1:
+      return Act([&] { cluster_->KillProcess(machine.id()); });
+    case 2:
+      return Act([&] { cluster_->Crash(machine.id()); });
+    case 3:
+      Trace("fills the disk of " + machine.name());
+      return machine.disk_model().SetFull(true);
+    case 4:
+      Trace("resets the connections of " + machine.name());
+      return for_each_link([&](NodeId from, NodeId to) { network.ResetConnection(from, to); });
+    default:
+      Trace("cuts " + machine.name() + " off for a second");
+      for_each_link([&](NodeId from, NodeId to) { network.SetBlocked(from, to, true); });
+      Sleep(Seconds(1));
+      for_each_link([&](NodeId from, NodeId to) { network.SetBlocked(from, to, false); });
+  }
 }
 
 void OperatorDesk::Act(std::function<void()> action) {

@@ -8,6 +8,7 @@
 #include <list>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/store/nodes/node_cluster.h"
@@ -22,15 +23,19 @@ class OperatorDesk {
     std::vector<std::string> arguments;  // the command line of paxosctl, without its name
     // The files that the command finds in kWorkDirectory, which is otherwise empty.
     FileTree files = {};
-    // If set, the process is killed after this time unless it has ended.
-    std::optional<Duration> kill_after = std::nullopt;
+    // If set, a random fault hits after this time unless the process has ended: a kill, a power
+    // cut, a full disk, a reset of all connections, or a second without a network.
+    std::optional<Duration> fault_after = std::nullopt;
     // If set, the process is suspended for a second after this time, as by Ctrl-Z. The time of
-    // `kill_after` then begins when it resumes.
+    // `fault_after` then begins when it resumes.
     std::optional<Duration> suspend_after = std::nullopt;
+    // If set, these are the arguments of IoErrors::Arm for the process.
+    std::optional<std::pair<IoCall, uint64_t>> io_error = std::nullopt;
   };
   struct Outcome : ProcessEnd {
-    FileTree files;  // the contents of kWorkDirectory afterwards
-    Duration took;   // the time from the start of the process to its end
+    FileTree files;                // the contents of kWorkDirectory afterwards
+    Duration took;                 // the time from the start of the process to its end
+    IoErrors::PerCall calls = {};  // how often the process has made each call
   };
   static constexpr char kWorkDirectory[] = "/work";
 
@@ -52,7 +57,7 @@ class OperatorDesk {
   bool HealedFor(Duration length, Instant since = {}) const;
 
   // Runs paxosctl on an idle machine, with the nodes' password in REDISCLI_AUTH, and blocks until
-  // it has ended.
+  // it has ended. After the exit code 0 the machine loses power, so only durable files remain.
   Outcome Run(const Invocation& invocation);
   // Runs `action` as an event of the simulator, and blocks until it has run. Starting, killing and
   // crashing a machine must be done in this way.
@@ -79,6 +84,8 @@ class OperatorDesk {
   int Dispatch(System& own);
   // Returns a job that may start now, or jobs_.end().
   std::list<Job>::iterator NextJob();
+  // Injects the fault of Invocation::fault_after.
+  void Disturb(Computer& machine);
   void Trace(const std::string& text);
 
   NodeCluster* const cluster_;

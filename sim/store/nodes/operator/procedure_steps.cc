@@ -42,16 +42,37 @@ std::vector<NodeId> AnsweringNodes(NodeCluster& cluster) {
   return nodes;
 }
 
-Duration DrawKillTime(OperatorDesk& desk) {
+Duration DrawFaultTime(OperatorDesk& desk) {
   RandomStream random = desk.Draw("operator's kill");
   const Duration most = Milliseconds(int64_t{5} << random.Below(8));
   return random.Between({}, most);
 }
 
-OperatorDesk::Outcome RunAndKill(OperatorDesk& desk, OperatorDesk::Invocation invocation,
-                                 const OperatorDesk::Outcome& whole) {
-  invocation.kill_after = desk.Draw("operator's kill").Between({}, whole.took);
+OperatorDesk::Outcome RunWithFault(OperatorDesk& desk, OperatorDesk::Invocation invocation,
+                                   const OperatorDesk::Outcome& whole) {
+  invocation.fault_after = desk.Draw("operator's kill").Between({}, whole.took);
   return desk.Run(invocation);
+}
+
+OperatorDesk::Outcome RunWithIoErrors(OperatorDesk& desk, OperatorDesk::Invocation invocation) {
+  const OperatorDesk::Outcome whole = desk.Run(invocation);
+  if (whole.code != 0) return whole;
+  std::vector<size_t> used;
+  for (size_t call = 0; call < kIoCalls; ++call) {
+    if (whole.calls[call] > 0) used.push_back(call);
+  }
+  RandomStream random = desk.Draw("operator's input/output errors");
+  for (uint64_t runs = random.Below(5); runs > 0 && !used.empty(); --runs) {
+    const size_t call = used[random.Below(used.size())];
+    invocation.io_error = {static_cast<IoCall>(call), 1 + random.Below(whole.calls[call])};
+    const OperatorDesk::Outcome outcome = desk.Run(invocation);
+    if (outcome.code == 0) return outcome;
+    if (outcome.errors.empty() && outcome.output.empty()) {
+      desk.cluster().judge().Fail(kCommandsDoWhatTheySayName,
+                                  "`" + invocation.arguments[0] + "` fails without a message");
+    }
+  }
+  return whole;
 }
 
 bool NothingHinders(NodeCluster& cluster, Instant since) {

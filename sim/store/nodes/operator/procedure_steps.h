@@ -38,11 +38,15 @@ bool InsistOnHealth(OperatorDesk& desk);
 std::string DrawMemberAddress(OperatorDesk& desk);
 // Returns the nodes that serve and are not paused. Asking another one would only cost time.
 std::vector<NodeId> AnsweringNodes(NodeCluster& cluster);
-// Returns the time after which a command is killed: up to 640 ms, and often much less.
-Duration DrawKillTime(OperatorDesk& desk);
-// Runs `invocation` again, and kills it at a random moment of the time that the run `whole` took.
-OperatorDesk::Outcome RunAndKill(OperatorDesk& desk, OperatorDesk::Invocation invocation,
-                                 const OperatorDesk::Outcome& whole);
+// Returns the time after which a fault hits a command: up to 640 ms, and often much less.
+Duration DrawFaultTime(OperatorDesk& desk);
+// Runs `invocation` again, with a fault at a random moment of the time that the run `whole` took.
+OperatorDesk::Outcome RunWithFault(OperatorDesk& desk, OperatorDesk::Invocation invocation,
+                                   const OperatorDesk::Outcome& whole);
+// Runs a command that does not change the cluster. If it succeeds, runs it a few more times, each
+// with one of its calls failing. Returns the outcome of such a run that exits with 0, so that the
+// caller judges its claim of success. If there is none, returns that of the first run.
+OperatorDesk::Outcome RunWithIoErrors(OperatorDesk& desk, OperatorDesk::Invocation invocation);
 // Returns true if no fault has been in effect since `since`, and nodes refuse no connections.
 bool NothingHinders(NodeCluster& cluster, Instant since);
 // Returns true if the node's command makes it act as an older version.
