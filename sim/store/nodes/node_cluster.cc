@@ -172,7 +172,7 @@ void NodeCluster::OnLog(NodeId machine, std::string_view line) {
 void NodeCluster::OnEnd(NodeId machine, const ProcessEnd& end) {
   Station& station = stations_[machine.value() - 1];
   const DiskModel& disk = station.computer->disk_model();
-  const uint64_t disk_faults = FaultsShownBy(disk);
+  const uint64_t disk_faults = FaultsShownBy(disk) + io_errors(machine).failed();
   const bool disk_has_failed = std::exchange(station.disk_faults, disk_faults) < disk_faults ||
                                disk.armed().full || disk.damaged();
   const bool was_terminated = std::exchange(station.terminated, 0) != 0;

@@ -62,6 +62,22 @@ void ArmStrayWrites(NodeTargets& targets, const Fault& fault) {
   if (MayDamage(targets, fault)) arm(targets.simulation, fault.node, fault.amount);
 }
 
+constexpr FaultKind kIoError("input/output error");
+
+void ArmIoError(FaultTargets& targets, const Fault& fault) {
+  // Failed reads count as damage, and have a family of their own.
+  constexpr IoCall kCalls[] = {
+      IoCall::kOpen,   IoCall::kWrite,   IoCall::kStat,  IoCall::kTruncate,      IoCall::kRename,
+      IoCall::kRemove, IoCall::kList,    IoCall::kSync,  IoCall::kSyncDirectory, IoCall::kListen,
+      IoCall::kAccept, IoCall::kConnect, IoCall::kLookUp};
+  RandomStream random(SubSeed(fault.amount, "call", 0), nullptr);
+  const IoCall call = kCalls[random.Below(std::size(kCalls))];
+  const uint64_t ordinal = 1 + random.Below(uint64_t{1} << random.Below(6));
+  targets.simulation.Remark(fault.node, "will fail at " + std::string(ToString(call)) + " number " +
+                                            std::to_string(ordinal) + " from now");
+  targets.simulation.io_errors(fault.node).Arm(call, ordinal);
+}
+
 // --- The kinds, in the order in which reports list them ---
 
 namespace kind_table {
@@ -98,6 +114,9 @@ constexpr FaultKindRow kRows[] = {
      "A sync writes at this rate, and then takes `least` plus up to `length`. With only `node`, "
      "the disk returns to normal."},
     {"sync_error", kSyncError, kNode, "The node's next sync fails."},
+    {"io_error", kIoError, kCount,
+     "One later call for a file or a socket fails. `count` is the seed that selects it.",
+     ArmIoError},
     {"crash_before_sync", kCrashBeforeSync, kNode,
      "The node loses power when it has requested its next sync."},
     {"crash_during_start", kCrashDuringStart, kLength,
@@ -244,6 +263,18 @@ void PlanNamedAction(FamilyPlanner& family, const Spell& spell, FaultKind kind,
   family.plan.push_back(std::move(fault));
 }
 
+void PlanIoError(FamilyPlanner& family, const Spell& spell) {
+  const NodeId node = family.DrawNode();
+  family.plan.push_back({.at = spell.begin,
+                         .kind = kIoError,
+                         .node = node,
+                         .amount = static_cast<int64_t>(family.random.Below(1'000'000))});
+  // A node makes many of its calls only while it starts.
+  if (family.random.Below(3) != 0) return;
+  family.plan.push_back(
+      {.at = spell.begin, .kind = faults::kKillProcess, .node = node, .lasts = Milliseconds(1)});
+}
+
 void PlanDoubleLoss(FamilyPlanner& family, const Spell& spell) {
   constexpr Milestone kRecoverySteps[] = {milestones::kAsksToRejoin, milestones::kAsksForList,
                                           milestones::kAsksForElements, milestones::kStoresChosen,
@@ -331,6 +362,10 @@ std::vector<FaultFamilyRow> MakeFamilyRows() {
        .plan = SyncErrors().plan,
        .weight = 2,
        .help = "One sync fails and loses part of its data, and the process restarts."},
+      {.field = "io_errors",
+       .plan = EachSpell(PlanIoError),
+       .weight = 2,
+       .help = "One call fails, such as an open, a rename or an accept; often during a start."},
       {.field = "zone_outages",
        .plan = ZoneOutages().plan,
        .weight = 1,
