@@ -8,45 +8,6 @@
 namespace paxosstore::sim {
 namespace {
 
-// These families draw from one random stream, in this order, on which stored seeds depend. Do not
-// extend the list: every other family has a stream of its own, so adding it changes no other draw.
-constexpr std::string_view kFamiliesOfSharedStream[] = {"crashes",
-                                                        "aimed_faults",
-                                                        "crash_loops",
-                                                        "zone_outages",
-                                                        "pauses",
-                                                        "slow_threads",
-                                                        "planned_stops",
-                                                        "partitions",
-                                                        "bad_links",
-                                                        "one_way_links",
-                                                        "rings",
-                                                        "flapping",
-                                                        "slow_links",
-                                                        "bandwidth",
-                                                        "corruption",
-                                                        "connection_resets",
-                                                        "clocks",
-                                                        "disk_stalls",
-                                                        "slow_disks",
-                                                        "sync_errors",
-                                                        "read_errors",
-                                                        "misreads",
-                                                        "full_disks",
-                                                        "bit_rot",
-                                                        "lost_writes",
-                                                        "misdirected_writes",
-                                                        "lost_files",
-                                                        "lost_tails",
-                                                        "lying_syncs",
-                                                        "rollbacks",
-                                                        "wipes",
-                                                        "double_losses",
-                                                        "replacements",
-                                                        "member_changes",
-                                                        "competing_changes",
-                                                        "arbitrary_changes"};
-
 // Estimates how long the fault phase lasts before the event budget ends it.
 Duration ExpectedFaultTime(const Scenario& scenario) {
   if (scenario.event_budget == 0) return scenario.fault_time;
@@ -97,11 +58,9 @@ void DrawFaults(RandomStream& random, Scenario* scenario) {
   constexpr uint64_t kPercentPerWeight[] = {3, 3, 6, 6, 12, 18};
   const uint64_t percent =
       random.Below(25) == 0 ? 0 : kPercentPerWeight[random.Below(std::size(kPercentPerWeight))];
-  const uint64_t seed = RandomStream(random).Next();
-  for (const std::string_view field : kFamiliesOfSharedStream)
-    DrawFamily(RowOfFamily(field), percent, random, scenario);
+  // Each family has a random stream of its own, so adding a family changes no other draw.
+  const uint64_t seed = random.Next();
   for (const FaultFamilyRow& family : FaultFamilyRows()) {
-    if (std::ranges::count(kFamiliesOfSharedStream, family.field) > 0) continue;
     RandomStream own(SubSeed(seed, family.field), nullptr);
     DrawFamily(family, percent, own, scenario);
   }
