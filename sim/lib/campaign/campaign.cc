@@ -3,6 +3,7 @@
 #include <paxsim/runtime/command_line.h>
 #include <sys/resource.h>
 
+#include <algorithm>
 #include <cstring>
 #include <ctime>
 #include <optional>
@@ -123,9 +124,16 @@ uint64_t CpuMicroseconds() {
 
 // Returns what `seed` runs. CanaryPlan::bug is empty for an ordinary seed.
 CanaryPlan AssignmentOf(const CampaignPlan& plan, uint64_t seed) {
-  std::optional<CanaryPlan> canary = plan.canary_of ? plan.canary_of(seed) : std::nullopt;
-  if (canary.has_value()) return *std::move(canary);
-  return {"", ScenarioOfSeed(plan, seed), plan.run_flags};
+  const NamedCase& scenario = ScenarioOfSeed(plan, seed);
+  const auto has_weight = [](const NamedCase& named) {
+    return named.scenario->campaign_weight() > 0;
+  };
+  // A scenario without a weight, among others that have one, has no seed to spare for a canary.
+  if (plan.canary_of &&
+      (has_weight(scenario) || std::ranges::none_of(plan.scenarios, has_weight))) {
+    if (std::optional<CanaryPlan> canary = plan.canary_of(seed)) return *std::move(canary);
+  }
+  return {"", scenario, plan.run_flags};
 }
 
 std::string ReplayOf(const CampaignPlan& plan, const CanaryPlan& assignment, uint64_t seed) {

@@ -25,8 +25,21 @@ Turn TurnOfSeed(std::span<const NamedCase> scenarios, uint64_t seed) {
     if (position < weight) return {i, block * weight + position};
     position -= weight;
   }
-  return {unweighted[RotatedPosition(block, unweighted.size(), "campaign round")],
-          block / unweighted.size()};
+  const uint64_t round = block / unweighted.size();
+  // The shift grows by 0 or 1 with each round, with a prime period.
+  const uint64_t shift = round * 62 / 101;
+  return {unweighted[(block - shift) % unweighted.size()], round};
+}
+
+uint64_t SeedsForAllScenarios(std::span<const NamedCase> scenarios) {
+  uint64_t weights = 0, unweighted = 0;
+  for (const NamedCase& named : scenarios) {
+    weights += named.scenario->campaign_weight();
+    if (named.scenario->campaign_weight() == 0) ++unweighted;
+  }
+  // One block is added for the shift between two rounds, and one for the partial blocks at the
+  // ends.
+  return (weights + 1) * (unweighted + 2);
 }
 
 }  // namespace paxsim

@@ -2,9 +2,10 @@
 // and on the list of scenarios, so campaigns with different first seeds agree on it.
 //
 // The seeds form blocks. In each block, a scenario with a `campaign_weight` gets that many seeds,
-// and one seed goes to the next of the other scenarios. Each block, and each round through the
-// other scenarios, starts at a pseudo-random position. Otherwise short campaigns whose first seeds
-// are multiples of a round number would always skip the same scenarios.
+// and one seed goes to the next of the other scenarios. Each block starts at a pseudo-random
+// position, and a round through the other scenarios may start one scenario earlier than the
+// previous round. Otherwise short campaigns whose first seeds are multiples of a round number would
+// always skip the same scenarios.
 #ifndef PAXOSSTORE_SIM_LIB_CAMPAIGN_ROTATION_H_
 #define PAXOSSTORE_SIM_LIB_CAMPAIGN_ROTATION_H_
 
@@ -30,6 +31,9 @@ struct Turn {
 
 // Returns which of `scenarios` a campaign runs with `seed`. REQUIRES: `scenarios` is not empty.
 Turn TurnOfSeed(std::span<const NamedCase> scenarios, uint64_t seed);
+
+// Returns a number of consecutive seeds that gives each of `scenarios` a run, from any first seed.
+uint64_t SeedsForAllScenarios(std::span<const NamedCase> scenarios);
 
 }  // namespace paxsim
 

@@ -130,6 +130,18 @@ TEST(Campaign, ACanaryThatIsNotFoundIsNoFailure) {
   EXPECT_FALSE(run.failure.has_value());
 }
 
+TEST(Campaign, CanariesTakeOnlySeedsOfTheWeightedScenario) {
+  sim::Scenario weighted = SmallScenario();
+  weighted.campaign_weight = 1;
+  CampaignPlan plan = SmallPlan(1, weighted);
+  plan.seeds = 2;
+  plan.canary_of = [&plan](uint64_t) { return CanaryPlan{"Harmless", plan.scenarios[0], {}}; };
+  std::map<std::string, std::string> canaries;
+  for (const auto& [seed, run] : RunAll(plan)) canaries[run.scenario] = run.canary;
+  EXPECT_EQ(canaries,
+            (decltype(canaries){{"small.textproto", "Harmless"}, {"other.textproto", ""}}));
+}
+
 TEST(Campaign, EachScenarioRepeatsItsShareOfSeeds) {
   sim::Scenario weighted = SmallScenario();
   weighted.campaign_weight = 4;

@@ -38,6 +38,17 @@ TEST(Rotation, EachScenarioGetsItsShareOfEveryRound) {
   }
 }
 
+TEST(Rotation, LittleMoreThanOneRoundRunsEveryScenarioFromAnyFirstSeed) {
+  const std::vector<sim::NamedCase> scenarios = OneWeightedOfEleven();
+  const uint64_t seeds = SeedsForAllScenarios(scenarios);
+  EXPECT_EQ(seeds, 48u);
+  for (uint64_t first = 1; first < 2000; ++first) {
+    std::set<size_t> seen;
+    for (uint64_t i = 0; i < seeds; ++i) seen.insert(TurnOfSeed(scenarios, first + i).scenario);
+    ASSERT_EQ(seen.size(), scenarios.size()) << first;
+  }
+}
+
 TEST(Rotation, AWeightedScenarioAloneGetsAllSeeds) {
   std::vector<sim::NamedCase> scenarios = {WithWeight(3)};
   for (uint64_t seed = 0; seed < 10; ++seed) EXPECT_EQ(TurnOfSeed(scenarios, seed).scenario, 0u);

@@ -10,6 +10,7 @@
 #include "absl/strings/str_join.h"
 #include "core/base/status_macros.h"
 #include "sim/lib/campaign/digest.h"
+#include "sim/lib/campaign/rotation.h"
 #include "sim/lib/commands/commands.h"
 #include "sim/lib/commands/version.h"
 
@@ -25,7 +26,9 @@ absl::Status FillTimes(const CampaignFlags& flags, CampaignPlan* plan, CampaignH
     header->time_ms = static_cast<uint64_t>(plan->budget->count());
   }
   plan->seeds = flags.seeds;
-  if (!flags.seeds.has_value() && flags.time.empty()) plan->seeds = kSeedsByDefault;
+  if (!flags.seeds.has_value() && flags.time.empty()) {
+    plan->seeds = std::max(kSeedsByDefault, SeedsForAllScenarios(plan->scenarios));
+  }
   header->seeds = plan->seeds;
   return absl::OkStatus();
 }
@@ -80,9 +83,9 @@ void AddScopeOptions(const CliCommand& campaign, CampaignFlags* flags) {
   campaign.Texts(
       "SCENARIO", &flags->scenarios,
       "Names of scenarios, or their files or directories; default: all built-in scenarios");
-  campaign.Number(
-      "--seeds", &flags->seeds,
-      "Number of runs over all scenarios and shards; default: 1000, or no limit with --time");
+  campaign.Number("--seeds", &flags->seeds,
+                  "Number of runs over all scenarios and shards; default: 1000, or more if each "
+                  "scenario needs that for a run; no limit with --time");
   campaign.Text("--time", &flags->time, "Start new runs for this long, such as 10m");
   campaign.Text("--run-limit", &flags->run_limit, "A run that takes longer fails as a hang");
   campaign.Number("--first-seed", &flags->first_seed, "The first seed; the others follow it");
@@ -176,9 +179,9 @@ absl::Status MakePlan(const CampaignFlags& flags, const CommandContext& program,
   plan->continue_past = header->continue_past = settings.continue_past;
   plan->run_flags =
       flags.settings.Arguments(program.hooks->FlagsToRepeat(CommandHooks::Command::kRun));
-  RETURN_IF_ERROR(FillTimes(flags, plan, header));
   RETURN_IF_ERROR(FillShard(flags, plan, header));
   RETURN_IF_ERROR(FillScenarios(flags, *program.subject, plan, header));
+  RETURN_IF_ERROR(FillTimes(flags, plan, header));
   header->command = CommandOf(flags, *plan, *program.hooks);
   return program.hooks->CompleteCampaign(plan, header);
 }
