@@ -184,6 +184,11 @@ std::vector<std::string> CaveatsOf(const CampaignReport& report) {
         "A condition did not fire, but there were too few runs to tell whether it can: " +
         absl::StrJoin(events, "; ") + ".");
   }
+  if (report.guided_runs > 0) {
+    caveats.push_back(
+        "Guided search chose " + Count(report.guided_runs, "run") +
+        ", so the runs are not a random sample, and bounds on the failure rate are approximate.");
+  }
   return caveats;
 }
 
