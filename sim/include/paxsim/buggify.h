@@ -82,6 +82,9 @@ class Buggify final : public BuggifySource {
   void Stop() { stopped_ = true; }
   // Returns how often each point has fired.
   Counts counts() const;
+  // Returns true if `point` has fired at `since` or later. With this an oracle can exempt only the
+  // interval that a rare choice has disturbed.
+  bool HasFired(BuggifyPoint point, Instant since) const;
 
  private:
   struct Point {
@@ -90,6 +93,7 @@ class Buggify final : public BuggifySource {
     Ratio chance = {};  // the chance that the point fires at a visit; zero if it is inactive
     Moments moments = {};
     uint64_t fired = 0;
+    Instant last_fired_at = {};
   };
   // Returns the state of `point`, which is created at the first call.
   Point& Find(BuggifyPoint point);

@@ -229,6 +229,8 @@ class Sim : public Simulation {
   Plan WrittenOut() const;
   // Returns how often each buggify point has fired.
   Counts BuggifyCounts() const;
+  // Returns the buggify points of the run, or null if it has not begun or activates none.
+  const Buggify* buggify() const;
 
  protected:
   // A subclass may call AddNode and own the hosts. `link` and `disk` replace the latencies and the

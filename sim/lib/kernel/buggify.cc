@@ -41,7 +41,15 @@ bool Buggify::Fires(BuggifyPoint point) {
   const Occasion occasion = state.moments.Next(actor.value() << 8 ^ state.key, queue_->now());
   const bool fires = decisions_->At(purposes::kBuggify, occasion, actor).Chance(state.chance);
   state.fired += fires ? 1 : 0;
+  if (fires) state.last_fired_at = queue_->now();
   return fires;
+}
+
+bool Buggify::HasFired(BuggifyPoint point, Instant since) const {
+  const auto found = positions_.find(point.hash());
+  if (found == positions_.end()) return false;
+  const Point& state = points_[found->second];
+  return state.fired > 0 && state.last_fired_at >= since;
 }
 
 Counts Buggify::counts() const {

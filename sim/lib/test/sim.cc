@@ -780,8 +780,10 @@ Plan Sim::WrittenOut() const {
   return plan;
 }
 
-Counts Sim::BuggifyCounts() const {
-  return running_ != nullptr && running_->buggify ? running_->buggify->counts() : Counts();
+Counts Sim::BuggifyCounts() const { return buggify() != nullptr ? buggify()->counts() : Counts(); }
+
+const Buggify* Sim::buggify() const {
+  return running_ != nullptr && running_->buggify ? &*running_->buggify : nullptr;
 }
 
 }  // namespace paxsim
