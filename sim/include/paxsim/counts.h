@@ -36,6 +36,12 @@ struct Tally {
     if (condition) Exempt(reason);
     return condition;
   }
+  // Counts one case: as exempt if `condition` is true, and otherwise as judged. Returns true if the
+  // case is to be judged.
+  bool JudgedUnless(bool condition, std::string_view reason) {
+    if (!ExemptIf(condition, reason)) Judged();
+    return !condition;
+  }
   // Returns the number of all cases, judged or exempt.
   uint64_t cases() const {
     uint64_t sum = judged;

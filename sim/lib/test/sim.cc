@@ -684,8 +684,7 @@ void Sim::CheckLatencies() {
     const LatencyVerdict verdict =
         CheckLatencyBound(bound, description_->workload->Totals().requests, now());
     running_->windows[verdict.condition] = verdict.has_requests;
-    Tally& windows = tally(kLatencyBoundName);
-    if (!windows.ExemptIf(!verdict.has_requests, "the window has no request")) windows.Judged();
+    tally(kLatencyBoundName).JudgedUnless(!verdict.has_requests, "the window has no request");
     if (verdict.violation.empty() || judge_.failed()) continue;
     Fail(kLatencyBoundName, verdict.violation + description_->workload->Blame(verdict.request));
   }
