@@ -15,6 +15,7 @@
 #include "sim/store/oracles/ledger.h"
 #include "sim/store/run/end_phases.h"
 #include "sim/store/run/faults/store_faults.h"
+#include "sim/store/run/thresholds.h"
 #include "storage/log/file_format.h"
 
 namespace paxosstore::scenarios {
@@ -268,6 +269,43 @@ void BindBuggify(const Io& io, std::optional<sim::Ratio>* buggify) {
   if (buggify->has_value()) BindChance(io, "buggify", &**buggify);
 }
 
+// Lowers the thresholds that `internal_limit_max` stands for in the scenarios of version 1.0.0.
+void ReadInternalLimit(const FieldReader& consensus, sim::ThresholdValues* values) {
+  uint64_t limit = 0;
+  consensus.Number("internal_limit_max", 2, UINT32_MAX, &limit);
+  if (limit == 0) return;
+  for (const char* count :
+       {"BundledQueries", "CollectedObjects",   "CollectorProposals", "ComparerSkips",
+        "DamagedObjects", "DemotedObjects",     "DifferingObjects",   "DigestObjects",
+        "EarlyMessages",  "EntriesBehind",      "HurriedObjects",     "ListingLooks",
+        "OwnPieces",      "QueuedCopies",       "RepairsSent",        "StartedRecoveries",
+        "SweptObjects",   "TransferredObjects", "UnmarkedRows",       "VisitedTombstones"}) {
+    values->emplace(count, limit);
+  }
+  for (const char* size :
+       {"CatchUpQueueBytes", "DonorQueueBytes", "ExpiryLoadedBytes", "GatheredBytes",
+        "RepairQueueBytes", "RepliedBytes", "ScrubbedBytes", "UnanimousValueBytes"}) {
+    values->emplace(size, 64 * limit);
+  }
+}
+
+template <typename Io>
+void BindThresholds(const Io& io, sim::ThresholdValues* values) {
+  std::vector<std::pair<std::string, uint64_t>> listed(values->begin(), values->end());
+  io.Each("threshold", &listed, [values](const Io& element, auto* one) {
+    element.Text("name", &one->first);
+    const sim::ThresholdInfo* const info = sim::FindThreshold(one->first);
+    element.Check(info != nullptr, "name",
+                  "is no threshold that can be lowered; see sim/store/run/thresholds.def");
+    if (info == nullptr) return;
+    element.Require("value");
+    element.Number("value", info->least, INT64_MAX, &one->second);
+    (*values)[one->first] = one->second;
+  });
+  if constexpr (Io::kReads)
+    io.Sub("consensus", true, [values](const Io& sub) { ReadInternalLimit(sub, values); });
+}
+
 // Purposes that keep no random choices at all are named in a separate list.
 template <typename Io>
 void BindRestrictions(const Io& io, std::vector<sim::Restriction>* all) {
@@ -420,6 +458,7 @@ void BindScenario(const Io& io, sim::Scenario* scenario) {
   io.Flag("repair", &scenario->world.store.repair);
   io.Flag("majority_may_be_lost", &scenario->world.majority_may_be_lost);
   BindBuggify(io, &scenario->buggify);
+  BindThresholds(io, &scenario->thresholds);
   io.Each("event", &scenario->events, [&](const Io& element, sim::Fault* fault) {
     BindEvent(element, scenario->world.nodes, fault);
   });

@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
@@ -13,7 +14,7 @@ constexpr std::string_view kAlternateMarker = "{alternate}";
 // A listing excludes the name at which it starts, and the bare marker is the alternate of the empty
 // name. So the search for alternates starts at this slightly smaller name.
 constexpr std::string_view kBeforeAlternates = "{alternate|\xff";
-constexpr size_t kNamesPerPage = 64;
+constexpr auto kNamesPerPage = THRESHOLD(kEngineNames, size_t{64});
 
 // Visits the names in `engine` after `after`, in ascending order, until `visit` returns false.
 void VisitNamesWhile(const StorageEngine& engine, std::string after,

@@ -2,11 +2,13 @@
 
 #include <utility>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore {
 namespace {
 
 // Stepping over a shorter run is cheaper than a seek, so it is not worth remembering.
-constexpr uint64_t kLongRun = 8;
+constexpr auto kLongRun = THRESHOLD(kRemovedRun, uint64_t{8});
 
 }  // namespace
 

@@ -8,6 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/model/reply.h"
 
 namespace paxosstore {
@@ -56,7 +57,8 @@ void Fetches::AskSome() {
   for (auto& [number, fetch] : fetches_) {
     if (fetch.asked > 0) continue;
     const uint64_t bytes = std::min<uint64_t>(fetch.total - fetch.got.size(), kAnswerPieceBytesMax);
-    if (asked_[fetch.from] + bytes > kAskedBytesMax) continue;
+    const uint64_t asked = asked_[fetch.from];
+    if (asked > 0 && asked + bytes > THRESHOLD(kFetchedBytes, kAskedBytesMax)) continue;
     asked_[fetch.from] += fetch.asked = bytes;
     Ask(number);
   }

@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/forward/fetches.h"
 #include "core/replica/requests/change_watch.h"
 #include "core/runtime/runtime.h"
@@ -17,7 +18,7 @@ namespace {
 // asked and competes with it.
 constexpr Duration kWriteTime = Milliseconds(20);
 // Smaller requests cost little if they are sent twice.
-constexpr uint64_t kLargeBytes = 16 << 10;
+constexpr auto kLargeBytes = THRESHOLD(kLargeForwardBytes, uint64_t{16} << 10);
 
 }  // namespace
 

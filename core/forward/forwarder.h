@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "absl/functional/function_ref.h"
+#include "core/base/threshold.h"
 #include "core/cluster/route.h"
 #include "core/forward/fetches.h"
 #include "core/forward/forwarded_request.h"
@@ -82,7 +83,8 @@ class RequestNames {
   void CheckInvariants() const;
 
  private:
-  static constexpr size_t kVersionsMax = 100'000, kNameBytesMax = 256;
+  static constexpr auto kVersionsMax = THRESHOLD(kKnownVersions, size_t{100'000});
+  static constexpr auto kNameBytesMax = THRESHOLD(kVersionedNameBytes, size_t{256});
 
   const Clock* const clock_;
   Random* const random_;

@@ -72,7 +72,7 @@ void OrderingQueue::CheckInvariants() const {
 
 void ReplayGuard::CheckInvariants() const {
   for (const auto& [sender, seen] : seen_) {
-    CHECK_LE(seen.gaps.size(), kGapsMax);
+    CHECK_LE(seen.gaps.size(), kGapsMax.value());
     uint64_t previous = 0;
     for (const auto& [last, first] : seen.gaps) {
       CHECK(previous < first && first <= last);
@@ -87,7 +87,7 @@ void Tickets::CheckInvariants() const {
 }
 
 void RequestNames::CheckInvariants() const {
-  CHECK_LE(versions_.size(), kVersionsMax);
+  CHECK_LE(versions_.size(), kVersionsMax.value());
   if (!free_.empty()) CHECK(!free_.back().IsNamedByClient());
 }
 

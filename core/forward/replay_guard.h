@@ -14,6 +14,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/threshold.h"
 #include "core/messages/message.h"
 #include "core/runtime/runtime.h"
 
@@ -26,7 +27,7 @@ class ReplayGuard {
   using Ticket = ForwardQuery::Ticket;
   // The maximum number of gaps (ranges of serial numbers not yet received) tracked per sender.
   // Beyond that, the oldest gap is forgotten, and its messages are rejected if they still arrive.
-  static constexpr size_t kGapsMax = 256;
+  static constexpr auto kGapsMax = THRESHOLD(kSerialGaps, size_t{256});
 
   // Creates a guard that draws the random id of this process from `random`, which must outlive it.
   explicit ReplayGuard(Random* random) : random_(random) {}

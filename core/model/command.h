@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/threshold.h"
 #include "core/elements/element_overlay.h"
 #include "core/model/key_counts.h"
 #include "core/model/object_state.h"
@@ -95,9 +96,9 @@ Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& 
 Command ListKeys(std::string object, std::string from, uint64_t most);
 
 // The maximum number of hash fields in one reply of FieldsFrom.
-inline constexpr size_t kFieldsOfPiece = 16'384;
+inline constexpr auto kFieldsOfPiece = THRESHOLD(kScannedFields, size_t{16'384});
 // A reply of FieldsFrom ends once its fields and values reach this many bytes.
-inline constexpr size_t kBytesOfPiece = 8 << 20;
+inline constexpr auto kBytesOfPiece = THRESHOLD(kScannedFieldBytes, size_t{8} << 20);
 // Returns an internal read command, used for HSCAN, that lists the fields of a hash in byte order,
 // starting at `from`. Its reply is: field, value, field ... It stops after kFieldsOfPiece fields,
 // or once the fields and values reach kBytesOfPiece.

@@ -6,6 +6,7 @@
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/model/element_name.h"
 #include "core/model/key_table.h"
 
@@ -13,7 +14,7 @@ namespace paxosstore::model {
 namespace {
 
 constexpr uint64_t kRemovalBuckets = 16'384;
-constexpr size_t kRemovalsInHeadMax = 8;
+constexpr auto kRemovalsInHeadMax = THRESHOLD(kRemovalsInHead, size_t{8});
 
 uint64_t RemovalBucketOf(std::string_view key) { return Crc32c(key) % kRemovalBuckets; }
 

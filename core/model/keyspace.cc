@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/model/change_counts.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
@@ -21,7 +22,7 @@ namespace {
 
 // The limit on the total name size of the expired keys removed at once. A log entry that is too
 // large would be rejected and retried forever.
-constexpr size_t kExpiredBytesAtOnce = 1 << 20;
+constexpr auto kExpiredBytesAtOnce = THRESHOLD(kExpiredKeyBytes, size_t{1} << 20);
 
 // Counts the keys of a read-only command that has just run as hits or misses. The commands inside a
 // script count instead of the script. Internal commands, whose names are in parentheses, do not
@@ -216,7 +217,7 @@ Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {
 }
 
 void Keyspace::VisitAsStored(absl::FunctionRef<bool(Keyspace&, const std::string&)> visit) {
-  constexpr size_t kNamesAtOnce = 256;
+  constexpr auto kNamesAtOnce = THRESHOLD(kVisitedKeys, size_t{256});
   const int64_t stamp_ms = std::exchange(state_.stamp_ms, kNoTime);
   for (std::optional<std::string> from = ""; from.has_value();) {
     std::vector<std::string> names;

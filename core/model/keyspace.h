@@ -13,6 +13,7 @@
 
 #include "absl/functional/function_ref.h"
 #include "core/base/object_of_key.h"
+#include "core/base/threshold.h"
 #include "core/elements/element_overlay.h"
 #include "core/model/command.h"
 #include "core/model/key_table.h"
@@ -22,7 +23,7 @@ namespace paxosstore::model {
 
 // The maximum number of expired keys removed at once, so that a log entry does not become too
 // large.
-inline constexpr size_t kExpiredAtOnce = 10'000;
+inline constexpr auto kExpiredAtOnce = THRESHOLD(kExpiredKeys, size_t{10'000});
 
 class Keyspace {
  public:

@@ -6,6 +6,7 @@
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/imports.h"
+#include "core/base/threshold.h"
 #include "core/model/commands/families.h"
 #include "core/model/number.h"
 #include "core/model/rebuild.h"
@@ -14,8 +15,8 @@ namespace paxosstore::model {
 namespace {
 
 // The size limits of a batch. Only a batch with a single command may exceed them.
-constexpr size_t kBatchBytesMax = 1 << 20;
-constexpr size_t kBatchWordsMax = 4096;
+constexpr auto kBatchBytesMax = THRESHOLD(kDumpBatchBytes, size_t{1} << 20);
+constexpr auto kBatchWordsMax = THRESHOLD(kDumpBatchWords, size_t{4096});
 
 // Cuts commands into batches, and keeps those that DumpObject asks for.
 class BatchCutter {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <variant>
 
+#include "core/base/threshold.h"
 #include "core/model/element_name.h"
 #include "core/model/scattered.h"
 #include "core/model/sorted_sets/sorted_set.h"
@@ -20,8 +21,8 @@ namespace paxosstore::model {
 namespace {
 
 // One command carries up to about this many elements, or this many bytes.
-constexpr size_t kElementsAtOnce = 100;
-constexpr size_t kBytesAtOnce = 1 << 20;
+constexpr auto kElementsAtOnce = THRESHOLD(kRebuiltElements, size_t{100});
+constexpr auto kBytesAtOnce = THRESHOLD(kRebuiltBytes, size_t{1} << 20);
 
 // Forwards commands to the visitor until it returns false.
 class Emit {
@@ -85,7 +86,9 @@ void VisitElements(Keyspace& keys, const std::string& key, const KeyEntry& entry
   ForEachElement(keys, entry.collection, [&](std::string_view name, std::string_view value) {
     // A large element gets a command of its own: with others it could exceed the limit of a write.
     const size_t size = name.size() + value.size();
-    if (words.size() >= rebuild.words * kElementsAtOnce || bytes + size > kBytesAtOnce) flush();
+    if (CROSSES(kRebuiltElements, words.size() >= rebuild.words * kElementsAtOnce) ||
+        bytes + size > kBytesAtOnce)
+      flush();
     rebuild.add(name, value, words);
     bytes += size;
     return emit.wanted();

@@ -7,6 +7,7 @@
 #include "core/base/codec.h"
 #include "core/base/imports.h"
 #include "core/base/place.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::model {
 namespace {
@@ -16,7 +17,7 @@ constexpr int kCursorBits = 52;
 // A collection of up to kReadAllUpTo elements is read completely to pick from it. In a larger one,
 // a pick seeks to a random place and takes one of the next kBehindPlace elements. Always taking the
 // first would favor elements that follow a large gap.
-constexpr uint64_t kReadAllUpTo = 128;
+constexpr auto kReadAllUpTo = THRESHOLD(kPickedFromAll, uint64_t{128});
 constexpr uint64_t kBehindPlace = 16;
 
 // A pseudo-random number generator.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/base/threshold.h"
 #include "core/model/command_table.h"
 #include "core/model/streams/stream_group.h"
 #include "core/model/streams/stream_options.h"
@@ -12,7 +13,7 @@ namespace paxosstore::model {
 namespace {
 
 // Stream entries are counted only up to this number, as no caller needs more at once.
-constexpr uint64_t kCountedMax = 100;
+constexpr auto kCountedMax = THRESHOLD(kCountedStreamEntries, uint64_t{100});
 
 std::string Pack(KeyType type, std::string_view key, std::string_view group = {},
                  std::string_view after = {}) {
@@ -40,6 +41,7 @@ SourceLevel LevelOfStream(const std::string& key, std::string_view group, std::s
   }
   if (from.has_value()) {
     level.count = static_cast<int64_t>(stream.CountAfter(*from, kCountedMax));
+    (void)CROSSES(kCountedStreamEntries, std::cmp_equal(level.count, kCountedMax.value()));
   }
   return level;
 }

@@ -8,14 +8,15 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr size_t kSmallAnswerBytes = 1 << 10;
+constexpr auto kSmallAnswerBytes = THRESHOLD(kSmallAnswerBytes, size_t{1} << 10);
 // What an answer that is not small may add to all later entries together, and to its own.
-constexpr size_t kCarriedBytesMax = 256 << 10;
-constexpr size_t kAnswerBytesMax = 4 << 20;
+constexpr auto kCarriedBytesMax = THRESHOLD(kCarriedAnswerBytes, size_t{256} << 10);
+constexpr auto kAnswerBytesMax = THRESHOLD(kRememberedAnswerBytes, size_t{4} << 20);
 
 // A window with tokens begins with this overlong varint, which older formats never contain.
 constexpr std::string_view kWithTokens("\x80\x00", 2);
@@ -67,7 +68,7 @@ void RequestWindow::RememberClient(ClientSlot slot, size_t slots_max) {
     return true;
   });
   clients_.push_back(std::move(slot));
-  while (clients_.size() > slots_max) {
+  while (CROSSES(kRememberedRequests, clients_.size() > slots_max)) {
     SOMETIMES(kWindowEvicted);
     STEP(Forget(clients_.front()), kFloorNotRaised);
     DECISION(
@@ -85,7 +86,8 @@ void RequestWindow::EvictLargeAnswers(EntryId entry) {
     const size_t bytes = slot.answer.size();
     if (bytes <= kSmallAnswerBytes) return false;
     const uint64_t age = entry.value() - slot.entry.value();
-    if (bytes <= kAnswerBytesMax && age <= kCarriedBytesMax / bytes) return false;
+    if (bytes <= kAnswerBytesMax && !CROSSES(kCarriedAnswerBytes, age > kCarriedBytesMax / bytes))
+      return false;
     Forget(slot);
     DECISION(CurrentObject(), "forgets the answer of {} bytes to client {}; the floor is entry {}",
              bytes, slot.client, floor_);

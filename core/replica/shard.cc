@@ -339,8 +339,7 @@ std::vector<ReplicaSet> Shard::VotersByGroup() const {
 std::optional<ListReply> Shard::ListHeld(const ListQuery& query) const {
   if (impl_->stopped() || !impl_->members.generations->knows_all) return std::nullopt;
   const ShardContext& seam = impl_->core.seam;
-  return ListShared(*seam.store, impl_->members, impl_->objects, seam.self, query,
-                    impl_->core.options);
+  return ListShared(*seam.store, impl_->members, impl_->objects, seam.self, query);
 }
 
 bool Shard::HasEarlier(const Request& request) const {

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 
@@ -22,7 +23,7 @@ std::string ReasonOf(const absl::Status& error) {
 }
 
 absl::StatusOr<std::string> ReadWholeFile(FileSystem& files, const std::string& path) {
-  constexpr size_t kPieceBytes = 16 << 10;
+  constexpr auto kPieceBytes = THRESHOLD(kFileReadBytes, size_t{16} << 10);
   ASSIGN_OR_RETURN(const auto file, files.Open(path, FileSystem::Access::kRead));
   std::string contents;
   for (;;) {

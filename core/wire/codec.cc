@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/codec.h"
+#include "core/base/threshold.h"
 #include "core/paxoslog/default_object.h"
 #include "core/wire/frame.h"
 #include "core/wire/frequent_messages.h"
@@ -26,13 +27,13 @@ using google::protobuf::io::ConcatenatingInputStream;
 using google::protobuf::io::ZeroCopyInputStream;
 
 // A frame takes no further message once it is this long: the receiver works on one frame at a time.
-constexpr size_t kFrameTarget = size_t{256} << 10;
+constexpr auto kFrameTarget = THRESHOLD(kFrameBytes, size_t{256} << 10);
 // A message longer than this is sent in pieces of this size.
-constexpr size_t kPieceBytes = size_t{64} << 10;
+constexpr auto kPieceBytes = THRESHOLD(kMessagePieceBytes, size_t{64} << 10);
 // A frequent message (frequent_messages.h) up to this size uses the hand-written encoder.
-constexpr size_t kShortBytes = size_t{32} << 10;
+constexpr auto kShortBytes = THRESHOLD(kFrequentMessageBytes, size_t{32} << 10);
 // A scratch object that held more than this is thrown away instead of kept.
-constexpr size_t kScratchKeptMax = size_t{1} << 20;
+constexpr auto kScratchKeptMax = THRESHOLD(kScratchBytes, size_t{1} << 20);
 // The maximum size of the protobuf tag and length before each message in a packet.
 constexpr size_t kPrefixMax = 1 + 5;
 
@@ -165,11 +166,13 @@ void FrameWriter::MakeRoom(size_t size) {
 
 bool FrameWriter::Add(const Message& message) {
   if (!IsInProtocol(message, version_)) return true;
-  if (IsFrequent(message, kShortBytes)) {
+  if (IsFrequent(message, std::min(kShortBytes.value(), kPieceBytes.value()))) {
     MakeRoom(kShortBytes);
     AppendFrequent(message, frames_);
     return true;
   }
+  // IsFrequent gives the size SIZE_MAX to all other kinds of message.
+  (void)CROSSES(kFrequentMessageBytes, IsFrequent(message, SIZE_MAX - 1));
   scratch_->Clear();
   ToWire(message, *scratch_);
   const size_t size = scratch_->ByteSizeLong();

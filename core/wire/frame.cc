@@ -6,14 +6,15 @@
 #include "core/base/check.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 
 namespace {
 
-constexpr size_t kBufferBytes = size_t{64} << 10;
+constexpr auto kBufferBytes = THRESHOLD(kFrameBufferBytes, size_t{64} << 10);
 // A buffer that grew past this size for a large frame is released once it is empty.
-constexpr size_t kBufferKeptMax = size_t{1} << 20;
+constexpr auto kBufferKeptMax = THRESHOLD(kKeptFrameBufferBytes, size_t{1} << 20);
 
 // These are the byte offsets of the fields in a frame header.
 constexpr size_t kVersionAt = 4;
@@ -86,7 +87,8 @@ std::span<char> FrameReader::Space() {
   // The buffer at most doubles, so that the length in a header alone cannot cause a large
   // allocation.
   const size_t held = end_ - begin_;
-  if (capacity_ - end_ < kBufferBytes / 4 || wanted_ > capacity_ - begin_) {
+  if (capacity_ - end_ < kBufferBytes / 4 ||
+      CROSSES(kFrameBufferBytes, wanted_ > capacity_ - begin_)) {
     MakeRoom(std::max(held + kBufferBytes / 2, std::min(wanted_, 2 * held)));
   }
   return {buffer_.get() + end_, capacity_ - end_};

@@ -5,6 +5,7 @@
 #include "absl/strings/str_format.h"
 #include "core/base/codec.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/model/object_dump.h"
 #include "core/runtime/files.h"
 
@@ -16,7 +17,7 @@ constexpr char kBatchRecord = 'b', kObjectRecord = 'o', kMissingRecord = 'm', kE
 constexpr size_t kRecordHeadBytes = 5, kRecordChecksumBytes = 8;
 // No valid record is this long. A damaged length must not make the reader allocate gigabytes.
 constexpr uint32_t kRecordBytesMax = 256 << 20;
-constexpr size_t kBackupBufferBytes = 64 << 10;
+constexpr auto kBackupBufferBytes = THRESHOLD(kBackupBufferBytes, size_t{64} << 10);
 
 absl::Status CheckNameIsFree(FileSystem& files, const std::string& path) {
   if (!files.Stat(path).ok()) return absl::OkStatus();

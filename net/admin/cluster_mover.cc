@@ -11,6 +11,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/runtime/console.h"
 
 namespace paxosstore::admin {
@@ -21,7 +22,7 @@ constexpr Duration kAskEvery = Milliseconds(50);
 // out.
 constexpr uint64_t kMoveComplete = 1 << 30;
 // Few shards move at once, because each state transfer takes capacity away from clients.
-constexpr size_t kShardsAtOnce = 2;
+constexpr auto kShardsAtOnce = THRESHOLD(kMovingShards, size_t{2});
 
 // Returns the nodes that an earlier, interrupted run may have added. If such a node is down, it
 // cannot report whether its state transfer has finished.

@@ -6,6 +6,7 @@
 
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/elements/element_batch.h"
 #include "core/runtime/files.h"
 #include "storage/stores.h"
@@ -14,10 +15,10 @@ namespace paxosstore::admin {
 namespace {
 
 // After this many bytes were written to a shard, the writer waits until they are durable.
-constexpr uint64_t kWrittenAtOnce = 16 << 20;
+constexpr auto kWrittenAtOnce = THRESHOLD(kRecoveredBytes, uint64_t{16} << 20);
 // Elements above this total size go into an engine, in pieces of this size. A log entry has to fit
 // into one message, whereas replicas copy from an engine piece by piece.
-constexpr uint64_t kElementBytesAtOnce = 1 << 20;
+constexpr auto kElementBytesAtOnce = THRESHOLD(kRecoveredElementBytes, uint64_t{1} << 20);
 constexpr size_t kCopiedAtOnce = 1 << 20;
 constexpr uint64_t kSegmentBytesMin = 2 << 20;
 

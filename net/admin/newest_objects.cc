@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 #include "core/paxos/adoption.h"
 #include "net/admin/data_directory.h"
@@ -19,7 +20,7 @@
 namespace paxosstore::admin {
 namespace {
 
-constexpr size_t kNamesAtOnce = 1000;
+constexpr auto kNamesAtOnce = THRESHOLD(kOfflineNames, size_t{1000});
 
 // Returns the number of different replicas of the group that have a whole copy here.
 size_t CountWhole(const CopiesOfShard& copies, const SlotGroup& group) {

@@ -9,6 +9,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/elements/double_buffered_engine.h"
 #include "core/model/command_table.h"
 #include "core/model/element_name.h"
@@ -21,7 +22,7 @@
 namespace paxosstore::admin {
 namespace {
 
-constexpr size_t kImagePieceBytes = 1 << 20;
+constexpr auto kImagePieceBytes = THRESHOLD(kOfflineElementBytes, size_t{1} << 20);
 
 // Copies the readable elements that `engine` stores under `name` over `elements`.
 absl::Status CopyReadable(const StorageEngine& engine, const std::string& name,
@@ -141,7 +142,7 @@ absl::Status ReadImage(const StorageEngine& engine, std::string_view object,
       after = change.name;
       if (change.value.has_value()) elements->Put(change.name, *std::move(change.value));
     }
-    finished = piece.finished;
+    finished = !CROSSES(kOfflineElementBytes, !piece.finished);
   }
   return absl::OkStatus();
 }

@@ -10,6 +10,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "net/client/resp_client.h"
 
 namespace paxosstore {
@@ -19,7 +20,7 @@ using model::Reply;
 namespace {
 
 // Tokens are refetched this often, because the cluster's time may have been corrected meanwhile.
-constexpr Duration kFetchTokenAfter = Seconds(10);
+constexpr auto kFetchTokenAfter = THRESHOLD(kTokenAge, Seconds(10));
 
 // Returns the token at the end of the error of an expired attempt, or 0 if there is none.
 uint64_t TokenIn(const std::string& error) {

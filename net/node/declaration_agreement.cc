@@ -17,6 +17,7 @@
 #include "core/base/crc32c.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/cluster/declared_objects.h"
 #include "core/cluster/members_object.h"
 #include "core/runtime/files.h"
@@ -35,7 +36,7 @@ namespace {
 
 // Objects are listed in the order of their names, so the search reads only those with a new prefix.
 struct MovingKeySearch : std::enable_shared_from_this<MovingKeySearch> {
-  static constexpr uint32_t kObjectsOfPage = 64;
+  static constexpr auto kObjectsOfPage = THRESHOLD(kDeclarationObjects, uint32_t{64});
   static constexpr size_t kShownBytesMax = 200;
 
   // The names with `prefix` that follow `after` in `shard`.
@@ -62,7 +63,8 @@ struct MovingKeySearch : std::enable_shared_from_this<MovingKeySearch> {
     DECISION(kWholeNode, "searches {} of the objects {} for keys with prefix {}", objects.size(),
              page.objects, range.prefix);
     range.after = page.upto;
-    if (page.finished || !page.upto.starts_with(range.prefix)) ranges.pop_back();
+    if (!CROSSES(kDeclarationObjects, !page.finished) || !page.upto.starts_with(range.prefix))
+      ranges.pop_back();
     Continue();
   }
 

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::net {
 
 void Admission::Begin(Share& share, uint64_t bytes) {
@@ -21,7 +23,7 @@ void Admission::End(Share& share, uint64_t bytes) {
 
 bool Admission::IsUsedUp(const Share& share) const {
   const uint64_t sharers = busy_ * busy_loops_;
-  return share.bytes * sharers >= options_->in_flight_bytes_max ||
+  return CROSSES(kBytesInFlight, share.bytes * sharers >= options_->in_flight_bytes_max) ||
          (share.in_flight >= kTurn && share.in_flight * sharers >= options_->in_flight_max);
 }
 
@@ -29,7 +31,7 @@ bool Admission::IsUsedUp(const Share& share) const {
 // grow to several times `wait_max` and then run empty. So the wait of a new arrival is estimated
 // from the rate at which the first connection has advanced, if it started far enough back.
 bool Admission::IsOverdue(Instant now) const {
-  constexpr int64_t kTurnsToJudge = 32;
+  constexpr auto kTurnsToJudge = THRESHOLD(kAdmissionSamples, int64_t{32});
   if (line_.empty()) return false;
   const Waiting& first = line_.front();
   const Duration waited = now - first.since;
@@ -51,7 +53,7 @@ void Admission::Join(Instant now, Work turn) {
 // Capacity also becomes free when another loop goes idle. There is no notification of that, so a
 // full loop polls.
 void Admission::CallSoon() {
-  if (line_.empty() || in_turns_ >= options_->in_flight_max) return;
+  if (line_.empty() || CROSSES(kCommandsInFlight, in_turns_ >= options_->in_flight_max)) return;
   const bool gathers =
       IsFull() || (IsLong() && in_turns_ * busy_loops_ > options_->in_flight_max / 2);
   if (call_ != TimerId() && (gathers || !gathering_)) return;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/object_of_key.h"
+#include "core/base/threshold.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
 #include "core/model/limits.h"
@@ -18,9 +19,9 @@ namespace {
 
 using model::Reply;
 
-constexpr uint32_t kObjectsOfBackupPage = 256;
+constexpr auto kObjectsOfBackupPage = THRESHOLD(kBackupPageObjects, uint32_t{256});
 // A larger object is left to CLUSTER DUMP, so that a page stays small.
-constexpr uint64_t kBytesOfObjectOnPage = 128 << 10;
+constexpr auto kBytesOfObjectOnPage = THRESHOLD(kBackupObjectBytes, uint64_t{128} << 10);
 
 OptionalReply WhyNoBackup(const ServerCore& core) {
   if (!core.backend->QuorumReachable()) return ClusterDownError();
@@ -81,6 +82,7 @@ OptionalReply ClusterBackup(ServerCall& call) {
       return std::move(answer)(OutcomeError({Outcome::kRefused, {}, EntryId(), listed.refused},
                                             backend.QuorumReachable()));
     }
+    (void)CROSSES(kBackupPageObjects, listed.next_place < kObjectPlaces);
     const uint64_t cursor = ScanCursorOf({shard, listed.next_place}, backend.shards());
     const auto page =
         std::make_shared<BackupPage>(BackupPage{std::move(answer), cursor, listed.objects.size()});
@@ -105,9 +107,12 @@ OptionalReply ClusterDump(ServerCall& call) {
   if (ObjectOfKey(call.argv[2]) != call.argv[2] && !IsDeclaredObject(call.argv[2]))
     return Reply::Error("ERR no object has this name");
   if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
+  (void)CROSSES(kBackupObjectBytes, first == 0);
+  (void)CROSSES(kDumpBytes, first > 0);
   Backend& backend = *call.core.backend;
   backend.Submit(
-      DumpRequest(call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax),
+      DumpRequest(call.argv[2], static_cast<uint64_t>(first),
+                  THRESHOLD(kDumpBytes, model::kMadeBytesMax)),
       [&backend, object = call.argv[2], answer = call.client.Defer()](Result result) mutable {
         std::move(answer)(DumpReply(backend, object, std::move(result)));
       });

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
+#include "core/base/threshold.h"
 #include "core/runtime/runtime.h"
 #include "net/server/locked.h"
 
@@ -34,7 +35,7 @@ class BatchChannel {
 
  private:
   // The memory of a larger batch is freed after its delivery.
-  static constexpr size_t kKeptItemsMax = 1024;
+  static constexpr auto kKeptItemsMax = THRESHOLD(kKeptBatchItems, size_t{1024});
 
   void Deliver() {
     waiting_.Lock()->swap(batch_);

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "core/base/check.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::net {
 
@@ -12,7 +13,7 @@ std::span<char> ByteQueue::Space() {
   // Do not compact a large backlog: moving it at every read would take quadratic time.
   if (held > kBytesMax && end_ < capacity_) return {buffer_.get() + end_, capacity_ - end_};
   // The buffer exceeds kBytesMax only to hold a large backlog, which the caller bounds.
-  size_t wanted = std::min(was_full_ ? 2 * capacity_ : capacity_, kBytesMax);
+  size_t wanted = kBytesMax.Cap(CROSSES(kInputBufferBytes, was_full_) ? 2 * capacity_ : capacity_);
   if (held >= wanted / 2) wanted = std::max(wanted, 2 * held);
   if (wanted != capacity_) {
     std::unique_ptr<char[]> other(new char[wanted]);

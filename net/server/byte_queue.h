@@ -8,6 +8,8 @@
 #include <span>
 #include <string_view>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::net {
 
 class ByteQueue {
@@ -25,8 +27,8 @@ class ByteQueue {
   void Take(size_t n) { begin_ += n; }
 
  private:
-  static constexpr size_t kBytesMin = size_t{16} << 10;
-  static constexpr size_t kBytesMax = size_t{256} << 10;
+  static constexpr auto kBytesMin = THRESHOLD(kInputBufferBytes, size_t{16} << 10);
+  static constexpr auto kBytesMax = THRESHOLD(kGrownInputBytes, size_t{256} << 10);
 
   std::unique_ptr<char[]> buffer_;
   size_t capacity_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/decision.h"
+#include "core/base/threshold.h"
 #include "core/model/errors.h"
 #include "core/model/glob.h"
 #include "net/server/count_sync.h"
@@ -21,7 +22,7 @@ using Kind = Subscriptions::Kind;
 // The names to which clients subscribe are copied to all nodes. These limits bound the size of one
 // message between nodes, and the memory that the clients of one node can take at the others.
 constexpr size_t kSubscribedNameBytesMax = 64 << 10;
-constexpr uint64_t kSubscribedBytesMax = 256 << 20;
+constexpr auto kSubscribedBytesMax = THRESHOLD(kSubscribedBytes, uint64_t{256} << 20);
 
 // Subscribes the client to `names` if `delta` is 1, and unsubscribes it if `delta` is -1. The
 // change takes effect at once, so every subscriber that another node counts also gets the message.

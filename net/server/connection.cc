@@ -10,6 +10,7 @@
 #include "core/base/decision.h"
 #include "core/base/overwrite.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
@@ -31,11 +32,11 @@ namespace {
 using model::Reply;
 
 // Pump yields to other connections after this time. Keyless scripts run inline and may be slow.
-constexpr Duration kPumpMax = Milliseconds(20);
+constexpr auto kPumpMax = THRESHOLD(kPumpTime, Milliseconds(20));
 constexpr size_t kSlowLogKeyBytesMax = 128;
 constexpr size_t kSparePendingMax = 4096;
 // An idle connection keeps room for at most this many arguments.
-constexpr size_t kIdleArgsMax = 64;
+constexpr auto kIdleArgsMax = THRESHOLD(kIdleArguments, size_t{64});
 // A command on many objects becomes one request per object. Each takes about this much memory.
 constexpr uint64_t kBytesOfRequest = 2 << 10;
 
@@ -113,7 +114,7 @@ void Connection::CheckIdle() {
   const Duration timeout = core_->shared->idle_timeout;
   if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
     return;
-  if (core_->clock->Now() - session_.last_command > timeout) Close();
+  if (CROSSES(kIdleTime, core_->clock->Now() - session_.last_command > timeout)) Close();
 }
 
 void Connection::Read() {
@@ -148,8 +149,10 @@ void Connection::OnRead(size_t bytes) {
 bool Connection::MustWait() const {
   return session_.closing || in_line_ || session_.waits.has_value() || barrier_ != nullptr ||
          (after_barrier_ && replies_.size() > 0 && !PLANTED_BUG(kBarrierOvertaken)) ||
-         replies_.size() >= core_->options.pipeline_max || core_->admission->IsUsedUp(share_) ||
-         output_bytes() >= core_->options.output_pause_bytes || IsOverBudget();
+         CROSSES(kPipelinedCommands, replies_.size() >= core_->options.pipeline_max) ||
+         core_->admission->IsUsedUp(share_) ||
+         CROSSES(kPausingOutputBytes, output_bytes() >= core_->options.output_pause_bytes) ||
+         IsOverBudget();
 }
 
 // Commands that put no load on the store bypass the queue, so that operators can inspect an
@@ -228,7 +231,7 @@ void Connection::ReadAhead() {
   if (closed_ || session_.closing) return;
   if (session_.user.empty()) return WatchLogin();
   CountReadAhead(in_.bytes().size());
-  constexpr size_t kAlwaysReadAhead = 64 << 10;
+  constexpr auto kAlwaysReadAhead = THRESHOLD(kOwnReadAheadBytes, size_t{64} << 10);
   if (read_ahead_ > kAlwaysReadAhead && core_->shared->read_ahead > core_->options.read_ahead_max)
     return;
   if (session_.waits.has_value() || (waiting_writable_ && !input_ended_)) Read();
@@ -551,7 +554,8 @@ void Connection::WaitWritable() {
 }
 
 void Connection::CloseIfSlow() {
-  if (closed_ || PLANTED_BUG(kOutputUnbounded) || output_bytes() <= core_->options.output_bytes_max)
+  if (closed_ || PLANTED_BUG(kOutputUnbounded) ||
+      !CROSSES(kOutputBytes, output_bytes() > core_->options.output_bytes_max))
     return;
   ++core_->counters.connections_closed_slow;
   core_->log->warn("client {}: closed, it does not read its replies ({} bytes are pending)",

@@ -25,6 +25,7 @@
 
 #include "absl/container/btree_map.h"
 #include "core/base/ids.h"
+#include "core/base/threshold.h"
 #include "core/runtime/runtime.h"
 #include "core/wire/relay_message.h"
 #include "net/server/core.h"
@@ -46,10 +47,11 @@ class CountFeed {
   static constexpr Duration kWaitMax = Outbox::kStalledAfter;
   // The approximate limits on one update, and on the unacknowledged updates of one peer. Consensus
   // messages share the connection, and must not wait long behind them.
-  static constexpr uint64_t kUpdateBytes = 64 << 10, kWindowBytes = 256 << 10;
+  static constexpr auto kUpdateBytes = THRESHOLD(kCountUpdateBytes, uint64_t{64} << 10);
+  static constexpr auto kWindowBytes = THRESHOLD(kCountWindowBytes, uint64_t{256} << 10);
   // A count of zero is kept until it has been sent to all peers. If such counts exceed this size,
   // they are not kept for late peers, which get a new copy instead.
-  static constexpr uint64_t kZeroBytesMax = 1 << 20;
+  static constexpr auto kZeroBytesMax = THRESHOLD(kZeroCountBytes, uint64_t{1} << 20);
 
   // Returns the size with which a channel or pattern counts towards limits.
   static uint64_t SizeOf(std::string_view name) { return name.size() + 64; }

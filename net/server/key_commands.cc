@@ -6,6 +6,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
@@ -21,7 +22,7 @@ namespace {
 
 using model::Reply;
 
-constexpr uint32_t kObjectsAtOnce = 256;
+constexpr auto kObjectsAtOnce = THRESHOLD(kKeysPageObjects, uint32_t{256});
 
 // KEYS reads one page at a time, so that other commands can run in between.
 struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
@@ -57,12 +58,12 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
   int ends = 0;
 
   void Continue() {
-    constexpr uint32_t kObjects = 16;
+    constexpr auto kObjects = THRESHOLD(kRandomKeyObjects, uint32_t{16});
     const KeyPosition& from =
         core->random_from.try_emplace(database, StartOfDatabase(database)).first->second;
     ReadKeys(*core->backend, from, kObjects, [self = shared_from_this()](KeyPage page) {
       if (page.error.has_value()) return std::move(self->answer)(*std::move(page.error));
-      if (!page.next.has_value()) ++self->ends;
+      if (!CROSSES(kRandomKeyObjects, page.next.has_value())) ++self->ends;
       self->core->random_from[self->database] =
           std::move(page.next).value_or(StartOfDatabase(self->database));
       if (!page.keys.empty()) {
@@ -107,7 +108,7 @@ struct FieldScan : std::enable_shared_from_this<FieldScan> {
       bytes += items[i].text.size() + items[i + 1].text.size();
       selector->Offer(std::move(items[i].text), std::move(items[i + 1].text));
     }
-    if (items.size() < 2 * model::kFieldsOfPiece && bytes < model::kBytesOfPiece) return Finish();
+    if (items.size() / 2 < model::kFieldsOfPiece && bytes < model::kBytesOfPiece) return Finish();
     ReadFrom(std::move(next_field));
   }
 
@@ -162,7 +163,7 @@ OptionalReply Scan(ServerCall& call) {
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 2, error, true);
   if (error.has_value()) return error;
   if (!backend.QuorumReachable()) return ClusterDownError();
-  const auto count = static_cast<uint32_t>(std::min<uint64_t>(options.count, kObjectsAtOnce));
+  const auto count = kObjectsAtOnce.Cap(options.count);
   auto reply = [shards = backend.shards(), owner, answer = call.client.Defer(),
                 pattern = std::string(options.pattern.value_or("*")),
                 type = std::string(options.type.value_or(""))](ScanPage page) mutable {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
+#include "core/base/threshold.h"
 #include "core/model/reply.h"
 #include "net/server/backend.h"
 #include "net/server/object_walk.h"
@@ -15,7 +16,7 @@
 namespace paxosstore::net {
 
 // One read of an object returns at most this many keys.
-inline constexpr uint64_t kKeysOfObject = 1000;
+inline constexpr auto kKeysOfObject = THRESHOLD(kKeysOfObject, uint64_t{1000});
 
 // The position at which an iteration over all keys continues: in `shard`, after `object`, or inside
 // `object` if `key` is set.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/decision.h"
+#include "core/base/threshold.h"
 #include "core/cluster/declared_objects.h"
 #include "core/model/command.h"
 #include "core/model/errors.h"
@@ -21,7 +22,7 @@ namespace {
 using model::Reply;
 
 // The number of objects on one page of the walk.
-constexpr uint32_t kObjectsOfFlushPage = 512;
+constexpr auto kObjectsOfFlushPage = THRESHOLD(kFlushPageObjects, uint32_t{512});
 
 struct Flush : std::enable_shared_from_this<Flush> {
   Backend* backend;
@@ -47,6 +48,7 @@ struct Flush : std::enable_shared_from_this<Flush> {
       failure = {Outcome::kRefused, {}, EntryId(), page.refused};
       return End();
     }
+    (void)CROSSES(kFlushPageObjects, !page.finished);
     if (only_database_zero) KeepDatabaseZero(page.objects);
     DECISION(kWholeNode, "clears the objects {} of shard {} (last page: {})", page.objects, shard,
              page.finished);

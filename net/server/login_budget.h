@@ -16,13 +16,14 @@
 #include <optional>
 
 #include "absl/container/btree_map.h"
+#include "core/base/threshold.h"
 #include "core/runtime/runtime.h"
 
 namespace paxosstore::net {
 
 class LoginBudget {
  public:
-  static constexpr size_t kPlaces = 1024;
+  static constexpr auto kPlaces = THRESHOLD(kPendingLogins, size_t{1024});
   static constexpr Duration kGrace = Milliseconds(500);
   // An unauthenticated connection reads at most this many bytes at once, and pauses while it has
   // this many bytes of unsent replies.

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/cluster/declared_objects.h"
 
 namespace paxosstore::net {
@@ -11,7 +12,7 @@ namespace {
 
 // The page size for listing the remaining objects. It exceeds what the clients of several nodes can
 // write during one round trip.
-constexpr uint32_t kListedAhead = 8192;
+constexpr auto kListedAhead = THRESHOLD(kListedAhead, uint32_t{8192});
 
 }  // namespace
 
@@ -52,7 +53,7 @@ void ObjectWalk::ListRest(Backend& backend, std::string after, ObjectPageFn done
   backend.ListObjects(shard_, std::move(after), kListedAhead,
                       [this, &backend, done = std::move(done)](ObjectPage page) mutable {
                         std::ranges::move(page.objects, std::back_inserter(*rest_));
-                        if (page.finished || !page.refused.empty())
+                        if (!page.refused.empty() || !CROSSES(kListedAhead, !page.finished))
                           return std::move(done)(std::move(page));
                         ListRest(backend, std::move(page.upto), std::move(done));
                       });

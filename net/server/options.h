@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/threshold.h"
 #include "core/model/limits.h"
 #include "core/runtime/runtime.h"
 
@@ -40,11 +41,11 @@ struct ServerOptions {
   Duration wait_max = Milliseconds(250);
   // The limit on the argument bytes of all commands in flight. Connections share it equally, but
   // each may always have one command in flight.
-  uint64_t in_flight_bytes_max = 32 << 20;
+  uint64_t in_flight_bytes_max = THRESHOLD(kBytesInFlight, uint64_t{32} << 20);
   // The maximum size of one argument of a command; at most model::kValueBytesMax.
   size_t bulk_bytes_max = model::kValueBytesMax;
   // A client's commands are paused while its unsent replies exceed this many bytes.
-  size_t output_pause_bytes = size_t{1} << 20;
+  size_t output_pause_bytes = THRESHOLD(kPausingOutputBytes, size_t{1} << 20);
   // A client's connection is closed when its unsent replies exceed this many bytes.
   size_t output_bytes_max = size_t{256} << 20;
   // The limit, for all clients together, on the bytes of commands that are read ahead while a

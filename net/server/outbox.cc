@@ -60,7 +60,7 @@ std::optional<RelaySegment> Outbox::Next(NodeId node) {
   }
   if (!std::exchange(peer.must_send, false) && peer.sent == end_) return std::nullopt;
   RelaySegment segment{stream_, peer.sent, end_, peer.dropped_upto, {}};
-  const uint64_t upto = std::min(end_, peer.sent + kSegmentBytesMax);
+  const uint64_t upto = peer.sent + kSegmentBytesMax.Cap(end_ - peer.sent);
   if (peer.sent == upto) return segment;
   for (auto record = RecordAt(peer.sent); peer.sent < upto; ++record) {
     segment.bytes.append(record->bytes, peer.sent - record->offset, upto - peer.sent);

@@ -16,6 +16,7 @@
 #include <string_view>
 
 #include "core/base/ids.h"
+#include "core/base/threshold.h"
 #include "core/runtime/runtime.h"
 #include "core/wire/relay_message.h"
 
@@ -23,15 +24,15 @@ namespace paxosstore::net {
 
 class Outbox {
  public:
-  static constexpr uint64_t kSegmentBytesMax = 64 << 10;
+  static constexpr auto kSegmentBytesMax = THRESHOLD(kRelaySegmentBytes, uint64_t{64} << 10);
   // The approximate limit on unacknowledged bytes per peer. Consensus messages share the
   // connection, and must not wait behind a burst.
-  static constexpr uint64_t kWindowBytes = 1 << 20;
+  static constexpr auto kWindowBytes = THRESHOLD(kRelayWindowBytes, uint64_t{1} << 20);
   // A peer whose acknowledgement is outstanding for this long counts as stalled: publishers no
   // longer wait for it until it sends one.
   static constexpr Duration kStalledAfter = Milliseconds(500);
-  static constexpr uint64_t kKeptBytesMax = 64 << 20;
-  static constexpr Duration kKeptFor = Seconds(10);
+  static constexpr auto kKeptBytesMax = THRESHOLD(kRelayKeptBytes, uint64_t{64} << 20);
+  static constexpr auto kKeptFor = THRESHOLD(kRelayKeptAge, Seconds(10));
 
   // Creates an empty outbox. `stream` is the random id of this process's stream of published
   // messages, and must not be 0.

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::net {
 namespace {
 
-constexpr size_t kPageBytesMax = 32 << 20;
+constexpr auto kPageBytesMax = THRESHOLD(kScanPageBytes, size_t{32} << 20);
 constexpr uint64_t kPassesMin = 16;
-constexpr uint64_t kNamesReadByScan = 1'000'000;
+constexpr auto kNamesReadByScan = THRESHOLD(kScanReadNames, uint64_t{1'000'000});
 
 size_t BytesOfItem(const PageSelector::Item& item) {
   return sizeof(item) + item.name.size() + item.value.size();
@@ -27,7 +29,9 @@ void PageSelector::Offer(std::string name, std::string value) {
 
 PageSelector::Page PageSelector::Finish() && {
   const uint64_t passes = std::max(kPassesMin, kNamesReadByScan / (offered_ + 1));
-  Trim(std::min(std::max(options_.count, offered_ / passes), options_.count_max));
+  Trim(std::min(CROSSES(kScanReadNames, offered_ / passes > options_.count) ? offered_ / passes
+                                                                            : options_.count,
+                options_.count_max));
   std::ranges::sort(page_.items, {}, &Item::name);
   return std::move(page_);
 }

@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/threshold.h"
 #include "core/runtime/runtime.h"
 #include "net/server/inbox.h"
 #include "net/server/outbox.h"
@@ -29,7 +30,7 @@ struct ServerCore;
 class Relay {
  public:
   // Publishers are throttled while a responsive peer has more unacknowledged bytes than this.
-  static constexpr uint64_t kLagBytesMax = 4 << 20;
+  static constexpr auto kLagBytesMax = THRESHOLD(kRelayLagBytes, uint64_t{4} << 20);
 
   // Creates the pub/sub relay. `first` is the state of the server's first event loop, and must
   // outlive the relay.

@@ -6,12 +6,13 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::net {
 namespace {
 
 // The approximate size of one socket write. After each write, other connections get to run.
-constexpr size_t kWriteBytes = size_t{256} << 10;
+constexpr auto kWriteBytes = THRESHOLD(kReplyWriteBytes, size_t{256} << 10);
 
 }  // namespace
 

@@ -4,13 +4,14 @@
 #include <utility>
 
 #include "absl/strings/ascii.h"
+#include "core/base/threshold.h"
 #include "core/model/script/script.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
 namespace {
 
-constexpr size_t kScriptPartBytesMax = 16 << 20;
+constexpr auto kScriptPartBytesMax = THRESHOLD(kCachedScriptBytes, size_t{16} << 20);
 
 // Returns the approximate memory of a cached script, with its name and its index entries.
 size_t CachedBytesOf(const std::string& source) { return source.size() + 256; }

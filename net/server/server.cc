@@ -9,6 +9,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "net/server/connection.h"
 #include "net/server/permissions.h"
 #include "net/server/subscribers.h"
@@ -21,7 +22,7 @@ namespace {
 constexpr Duration kTickEvery = Seconds(1);
 constexpr Duration kDrainTick = Milliseconds(10);
 constexpr Duration kAcceptRetry = Milliseconds(100);
-constexpr int kAcceptedAtOnce = 256;
+constexpr auto kAcceptedAtOnce = THRESHOLD(kAcceptedClients, 256);
 constexpr Duration kWarnEvery = Seconds(60);
 
 // The references keep each connection alive even if it is closed while its loop drops posted work.
@@ -210,7 +211,7 @@ void Server::OnAccept(std::unique_ptr<Stream> stream) {
   }
   // Unauthenticated connections must not lock other clients out. An eviction on another loop is
   // asynchronous, so the node may briefly exceed the limit.
-  bool has_room = sockets < shared_.clients_max;
+  bool has_room = !CROSSES(kClients, sockets >= shared_.clients_max);
   if (!has_room && !PLANTED_BUG(kFloodLocksOut)) {
     const auto oldest = shared_.login_budget.Lock()->EvictOldest();
     has_room = Evict(oldest);

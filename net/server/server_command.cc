@@ -5,6 +5,7 @@
 
 #include "absl/strings/ascii.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/model/errors.h"
 #include "core/model/name_map.h"
 
@@ -78,7 +79,7 @@ const ServerCommand* FindServerCommand(std::string_view name) {
 // Consecutive changes of subscriptions stay in order too, and share their wait for the other nodes.
 bool IsBarrier(const ServerCommand& command, const std::vector<std::string>& argv,
                const Session& session) {
-  constexpr size_t kShortPublishBytes = 1 << 10;
+  constexpr auto kShortPublishBytes = THRESHOLD(kShortPublishBytes, size_t{1} << 10);
   const auto both_end_with = [&](std::string_view suffix) {
     return command.name.ends_with(suffix) && session.last_command_name.ends_with(suffix) &&
            session.last_command_name.find('|') == std::string::npos;

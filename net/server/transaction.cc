@@ -7,6 +7,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
@@ -54,7 +55,8 @@ Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
   if (const auto* queued = std::get_if<Queued>(&parsed))
     bytes += BytesOf(queued->reply) - sizeof(Reply);
   // The whole transaction applies to one object, so its size is bounded by that of an object.
-  if (bytes > 2 * model::kObjectBytesMax) parsed = Reply::Error("ERR the transaction is too large");
+  if (CROSSES(kTransactionBytes, bytes > 2 * model::kObjectBytesMax))
+    parsed = Reply::Error("ERR the transaction is too large");
   if (auto* error = std::get_if<Reply>(&parsed)) {
     broken = true;
     if (!PLANTED_BUG(kAbortedTransactionRuns)) commands.clear();

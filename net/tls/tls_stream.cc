@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/escaping.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::net {
 namespace {
@@ -11,7 +12,7 @@ namespace {
 // The buffer for encrypted input doubles whenever a read fills it.
 constexpr size_t kTlsInputMin = 2 << 10, kTlsInputMax = 64 << 10;
 // One TryWrite encrypts at most this much, so that a fast peer cannot occupy the loop.
-constexpr size_t kEncryptedAtOnce = 256 << 10;
+constexpr auto kEncryptedAtOnce = THRESHOLD(kEncryptedBytes, size_t{256} << 10);
 
 // A server that has too many clients says so in plaintext, before any handshake.
 std::string PlaintextAnswerText(std::string_view answer) {
@@ -260,7 +261,7 @@ absl::StatusOr<size_t> TlsStream::TryWrite(std::string_view bytes) {
   State& state = *state_;
   if (state.is_passed_through()) return state.lower->TryWrite(bytes);
   if (state.ending != State::Ending::kNo) return absl::UnavailableError("Broken pipe");
-  bytes = bytes.substr(0, kEncryptedAtOnce);
+  bytes = bytes.substr(0, kEncryptedAtOnce.Cap(bytes.size()));
   size_t taken = 0;
   while (taken < bytes.size() && state.write_status().ok() && state.is_writable()) {
     const std::string_view record = bytes.substr(taken, kTlsRecordBytesMax);

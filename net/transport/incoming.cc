@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "net/tls/node_tls.h"
 #include "net/transport/whereabouts.h"
 
@@ -18,7 +19,7 @@ namespace {
 
 // The limit on unidentified connections, beyond one per peer. A higher number of them suggests
 // random probing.
-constexpr ptrdiff_t kStrangersMax = 64;
+constexpr auto kStrangersMax = THRESHOLD(kStrangers, ptrdiff_t{64});
 constexpr Duration kAcceptRetry = Milliseconds(100);
 constexpr Duration kWarnEvery = Seconds(60);
 
@@ -72,7 +73,7 @@ void Incoming::Accept() {
 void Incoming::OnAccept(std::unique_ptr<Stream> stream) {
   // The limit allows for all peers connecting at once after a restart.
   const ptrdiff_t strangers = std::ranges::count(connections_, NodeId(), &Connection::peer);
-  if (strangers >= kStrangersMax + std::ssize(peers_)) {
+  if (CROSSES(kStrangers, strangers >= kStrangersMax + std::ssize(peers_))) {
     // Evict an unidentified connection, or idle connections could lock all nodes out. Choose the
     // oldest of those that have made the least progress in the handshake.
     const auto stranger = std::ranges::min_element(connections_, {}, [](const Connection& each) {

@@ -3,17 +3,19 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::net {
 
 namespace {
 
 // A buffer that grew past this size in a burst is freed.
-constexpr size_t kOutKeptMax = size_t{1} << 20;
+constexpr auto kOutKeptMax = THRESHOLD(kKeptLinkBufferBytes, size_t{1} << 20);
 constexpr uint64_t kHandshakeBytesMax = 16 << 10;
 constexpr size_t kUnsentMax = 256 << 10;
 // The most bytes written in one turn of the loop, give or take a frame. Without a limit, a fast
 // peer would accept a large value as quickly as it is written, and the loop would do nothing else.
-constexpr size_t kFlushedAtOnce = size_t{256} << 10;
+constexpr auto kFlushedAtOnce = THRESHOLD(kLinkFlushBytes, size_t{256} << 10);
 
 }  // namespace
 
@@ -90,7 +92,7 @@ bool Link::DeliverFrames() {
 
 bool Link::Send(const Message& message, size_t queue_bytes_max) {
   // The new message does not count, so one that is longer than the queue limit can still be sent.
-  if (queued() >= queue_bytes_max) {
+  if (queued() >= THRESHOLD(kLinkQueueBytes, queue_bytes_max)) {
     ++stats_->dropped_queue_full;
     return false;
   }

@@ -5,14 +5,14 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/crc32c.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::bitcask {
 namespace {
 
-constexpr int kBuriedAtOnce = 2000;
+constexpr auto kBuriedAtOnce = THRESHOLD(kBitcaskBuried, 2000);
 
 uint64_t Mix(uint64_t value) {
   value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9ull;
@@ -140,14 +140,14 @@ void Directory::Clear(Object& object) {
 
 // What a snapshot still reads is passed over; the next call comes with the next change.
 bool Directory::BuryStep() {
-  int left = BUGGIFY(kEngineTinyStep) ? 1 : kBuriedAtOnce;
+  int left = kBuriedAtOnce;
   for (size_t i = 0; i < cleared_.size() && left > 0;) {
     if (cleared_[i].use_count() > 1) {
       ++i;
       continue;
     }
     ElementIndex& index = *cleared_[i];
-    for (; left > 0 && index.names().size() > 0; --left) {
+    for (; index.names().size() > 0 && !CROSSES(kBitcaskBuried, left <= 0); --left) {
       Element* element = *index.names().begin();
       Weigh(element->state(), -1);
       index.Erase(element);

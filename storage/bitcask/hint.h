@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/threshold.h"
 #include "storage/bitcask/segment_scan.h"
 
 namespace paxosstore::storage::bitcask {
@@ -16,7 +17,7 @@ namespace paxosstore::storage::bitcask {
 inline constexpr std::string_view kHintKind = "hint-";
 
 // A hint file consists of blocks. The first contains this header, the others the entries.
-inline constexpr uint64_t kHintBlockBytes = 128 << 10;
+inline constexpr auto kHintBlockBytes = THRESHOLD(kBitcaskHintBytes, uint64_t{128} << 10);
 struct HintHeader {
   SegmentNumber segment;
   uint64_t end = 0;    // end of the segment's last group

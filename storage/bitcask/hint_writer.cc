@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "core/base/buggify.h"
 #include "core/base/status_macros.h"
 
 namespace paxosstore::storage::bitcask {
@@ -64,7 +63,7 @@ absl::Status HintWriter::Begin() {
 }
 
 absl::Status HintWriter::WriteBlock() {
-  const uint64_t bytes_max = BUGGIFY(kEngineTinyWrite) ? 16 : kHintBlockBytes;
+  const uint64_t bytes_max = kHintBlockBytes.Cap(entries_.size() - done_);
   const std::string_view payload = std::string_view(entries_).substr(done_, bytes_max);
   const std::string block = EncodeHintBlock(segment_, at_, payload);
   RETURN_IF_ERROR(file_->WriteAt(at_, block));

@@ -1,10 +1,12 @@
 #include "storage/bitcask/record_writer.h"
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::storage::bitcask {
 namespace {
 
 // A deletion of everything in an object larger than this is a clear.
-constexpr uint64_t kRangeElementsMax = 1000;
+constexpr auto kRangeElementsMax = THRESHOLD(kBitcaskDeleted, uint64_t{1000});
 
 void FoldRange(const Object& object, const std::string& from, const std::string& to,
                FoldedBatch& folded) {

@@ -8,12 +8,13 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::bitcask {
 namespace {
 
 // Of a step, in bytes moved; to look at an element costs as much as to move a few.
-constexpr int64_t kBudget = 256 << 10;
+constexpr auto kBudget = THRESHOLD(kBitcaskMergedBytes, int64_t{256} << 10);
 constexpr int64_t kLookCost = 100;
 
 // Of so many merges one takes the oldest segment.
@@ -130,13 +131,13 @@ void Salvager::Begin(SegmentNumber segment) {
 }
 
 bool Salvager::Step() {
-  int64_t budget = BUGGIFY(kEngineTinyStep) ? 2 * kLookCost : kBudget;
+  int64_t budget = kBudget;
   const auto& objects = directory_->objects();
   for (auto at = objects.From(object_); at != objects.end(); ++at) {
     Object& object = **at;
     if (object.name() != object_) element_.clear();
     object_ = std::string(object.name());
-    if (budget <= 0 || !MoveElements(object, &budget)) return true;
+    if (CROSSES(kBitcaskMergedBytes, budget <= 0) || !MoveElements(object, &budget)) return true;
     if (object.segment == segment_) recorder_.CopyFoot(object);
   }
   return false;

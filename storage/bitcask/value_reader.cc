@@ -4,13 +4,14 @@
 #include <optional>
 
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::bitcask {
 namespace {
 
-constexpr uint64_t kBlockBytes = 4096;
-// Longer ones would push out many others, and cost little more to read than to copy.
-constexpr uint64_t kLengthMax = 4 * kBlockBytes;
+constexpr auto kBlockBytes = THRESHOLD(kBitcaskBlockBytes, uint64_t{4096});
+// A value of more blocks would push out many others, and cost little more to read than to copy.
+constexpr uint64_t kCachedBlocksMax = 4;
 constexpr uint64_t kEntryBytes = 128;  // about what the cache takes beside the block
 
 uint64_t LastBlock(uint64_t offset, uint64_t length) { return (offset + length - 1) / kBlockBytes; }
@@ -29,7 +30,9 @@ bool TakeValue(std::string_view name, const Element::State& state, std::string* 
 }  // namespace
 
 bool BlockCache::Keeps(SegmentNumber number, uint64_t offset, uint64_t length) const {
-  const Segment* segment = length <= kLengthMax ? segments_->Find(number) : nullptr;
+  const Segment* segment = CROSSES(kBitcaskBlockBytes, length > kCachedBlocksMax * kBlockBytes)
+                               ? nullptr
+                               : segments_->Find(number);
   return segment != nullptr && (LastBlock(offset, length) + 1) * kBlockBytes <= segment->end;
 }
 

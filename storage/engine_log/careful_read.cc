@@ -4,10 +4,12 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::storage::engine_log {
 namespace {
 
-constexpr uint64_t kPieceBytes = 1 << 20;
+constexpr auto kPieceBytes = THRESHOLD(kCarefulReadBytes, uint64_t{1} << 20);
 constexpr int kReadingsMax = 8;
 
 std::string ReadPiece(const File& file, uint64_t offset, uint64_t length) {
@@ -26,7 +28,7 @@ std::string ReadPiece(const File& file, uint64_t offset, uint64_t length) {
 std::string ReadCarefully(const File& file, uint64_t length) {
   std::string all;
   while (all.size() < length) {
-    const uint64_t wanted = std::min(kPieceBytes, length - all.size());
+    const uint64_t wanted = kPieceBytes.Cap(length - all.size());
     const std::string piece = ReadPiece(file, all.size(), wanted);
     all += piece;
     if (piece.size() < wanted) break;

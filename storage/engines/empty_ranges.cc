@@ -2,13 +2,14 @@
 
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/elements/removed_run.h"
 
 namespace paxosstore::storage {
 namespace {
 
 // The limit for the ranges of all objects. It is enough for about 70,000 runs.
-constexpr uint64_t kRangeBytesMax = 8 << 20;
+constexpr auto kRangeBytesMax = THRESHOLD(kEmptyRangeBytes, uint64_t{8} << 20);
 constexpr uint64_t kBytesOfAnObject = 512;
 
 // Shows the live elements of a raw cursor.

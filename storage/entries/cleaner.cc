@@ -8,6 +8,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/entries/state_record.h"
 #include "storage/entries/value_record.h"
 #include "storage/log/entry_codec.h"
@@ -20,7 +21,7 @@ namespace {
 // four bytes looked through are two copied and four freed: more than the three that were appended.
 constexpr uint64_t kBytesPerByte = 4;
 // Looked through in one step, give or take a group; more if more was appended since the last one.
-constexpr uint64_t kStepBytes = 64 << 10;
+constexpr auto kStepBytes = THRESHOLD(kCleanedBytes, uint64_t{64} << 10);
 // Closed segments that are left alone, however little is live in them.
 constexpr uint64_t kClosedMin = 2;
 // So many segments' worth of looking through is owed at most while there is room.
@@ -64,7 +65,8 @@ bool Cleaner::Wanted() const {
 }
 
 void Cleaner::Step() {
-  const uint64_t step = std::max(kStepBytes, kBytesPerByte * std::exchange(appended_, 0));
+  const uint64_t earned = kBytesPerByte * std::exchange(appended_, 0);
+  const uint64_t step = earned > kStepBytes ? earned : kStepBytes.value();
   while (!log_->failed() && log_->segments().size() > 1) {
     if (free_after_.has_value()) {
       if (!FreeIfDone()) return;

@@ -8,6 +8,7 @@
 #include "absl/functional/function_ref.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "storage/entries/hint_format.h"
 #include "storage/log/segment_reader.h"
 
@@ -64,7 +65,7 @@ std::optional<Blocks> SoundBlocks(const HintHeader& hint, std::string_view bytes
 // A few entries at a time are decoded, so that `directory` can fetch their places side by side.
 bool ForEachEntry(const HintHeader& hint, const Blocks& blocks, const Directory& directory,
                   absl::FunctionRef<bool(const HintEntry&)> visit) {
-  constexpr size_t kAtOnce = 16;
+  constexpr auto kAtOnce = THRESHOLD(kHintEntries, size_t{16});
   std::vector<HintEntry> entries;
   uint64_t count = 0;
   for (const std::string_view block : blocks) {

@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/entries/hint_format.h"
 #include "storage/entries/replay.h"
 
@@ -16,10 +17,10 @@ namespace {
 // Read for each byte appended: a segment is hinted before the next one is half full.
 constexpr uint64_t kReadPerByte = 2;
 // Read in one step, give or take a group.
-constexpr uint64_t kReadAtOnce = 64 << 10;
+constexpr auto kReadAtOnce = THRESHOLD(kHintedBytes, uint64_t{64} << 10);
 
 // If the writer falls behind by this many segments, further ones get no draft, and are read later.
-constexpr size_t kDraftsMax = 4;
+constexpr auto kDraftsMax = THRESHOLD(kHintDrafts, size_t{4});
 
 void ExtendTo(const GroupHeader& group, HintHeader& hint) {
   hint.last = group.last();

@@ -9,6 +9,7 @@
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/entries/hint_reader.h"
 #include "storage/entries/replay.h"
 #include "storage/entries/state_record.h"
@@ -24,7 +25,7 @@ constexpr Duration kRetryForRoom = Milliseconds(200);
 // The file `memory` names the end of the log at most so long after it has moved.
 constexpr Duration kEndNamedAfter = Seconds(1);
 // Copying a larger record would stall the executor, even from the page cache.
-constexpr uint32_t kReadInlineMax = 1 << 20;
+constexpr auto kReadInlineMax = THRESHOLD(kInlineReadBytes, uint32_t{1} << 20);
 
 RecordType TypeOf(EntryRecord::Kind kind) {
   switch (kind) {

@@ -6,6 +6,7 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage {
 
@@ -57,7 +58,7 @@ CommitGroup& GroupBuilder::OpenGroupFor(uint64_t record_bytes) {
 
 bool GroupBuilder::Fits(const CommitGroup& group, uint64_t record_bytes) const {
   if (BUGGIFY(kTinyGroup)) return false;
-  return group.bytes.size() + record_bytes <= options_.group_bytes_max &&
+  return !CROSSES(kGroupBytes, group.bytes.size() + record_bytes > options_.group_bytes_max) &&
          group.end() + record_bytes <= SegmentCapacity(group.segment);
 }
 

@@ -35,8 +35,8 @@ absl::StatusOr<std::string_view> SegmentReader::Bytes(uint64_t offset, uint64_t 
   if (offset >= slot_->bytes) return std::string_view();
   length = std::min(length, slot_->bytes - offset);
   if (offset < piece_at_ || offset + length > piece_at_ + piece_.size()) {
-    const absl::Status read =
-        slot_->Read(offset, std::max(length, kPieceBytes), salvaging_, &piece_);
+    const absl::Status read = slot_->Read(
+        offset, length >= kPieceBytes ? length : kPieceBytes.value(), salvaging_, &piece_);
     if (!read.ok()) {
       piece_.clear();
       return read;

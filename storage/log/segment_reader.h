@@ -11,6 +11,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "core/base/threshold.h"
 #include "storage/log/slot.h"
 
 namespace paxosstore::storage {
@@ -45,7 +46,7 @@ class SegmentReader {
                            absl::FunctionRef<void(const GroupHeader&)> visit);
 
  private:
-  static constexpr uint64_t kPieceBytes = 256 << 10;
+  static constexpr auto kPieceBytes = THRESHOLD(kSegmentReadBytes, uint64_t{256} << 10);
 
   // The `length` bytes at `offset`, or fewer at the end of the file.
   absl::StatusOr<std::string_view> Bytes(uint64_t offset, uint64_t length);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/container/btree_map.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::lsm {
 namespace {
@@ -53,7 +54,7 @@ void BatchWriter::Apply(std::string_view object, EntryId entry, const ElementBat
   const bool unknown = (meta.applied == EntryId() && !begins_log) || batch.clear;
   if (unknown || !effects.ranges.empty()) meta.known_since = entry;
   const uint64_t kept = core_->options.changes_kept;
-  if (entry.value() > kept) {
+  if (CROSSES(kLsmChanges, entry.value() > kept)) {
     meta.known_since = std::max(meta.known_since, EntryId(entry.value() - kept));
   }
   meta.applied = entry;
@@ -148,7 +149,7 @@ void BatchWriter::DeleteRange(std::string_view object, const ElementOp& op, Effe
   std::vector<std::string> names;
   for (cursor->Seek(op.name); cursor->Valid() && Before(cursor->name(), op.value); cursor->Next()) {
     if (cursor->removed()) continue;
-    if (names.size() == core_->options.range_deletes_max) {
+    if (CROSSES(kLsmDeleted, names.size() == core_->options.range_deletes_max)) {
       effects.ranges.emplace_back(op.name, op.value);
       return;
     }

@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/purge.h"
 #include "storage/lsm/table_cursor.h"
@@ -33,8 +34,10 @@ std::vector<TablePtr> Below(const Version& version, Family family, uint32_t leve
   return version.Overlapping(family, level, smallest, largest);
 }
 
-constexpr size_t kRangesLookedAt = 64;  // objects with range deletions, in one turn
-constexpr size_t kDeadObjectsMax = 16;  // objects between a table's ends that are looked at
+constexpr auto kRangesLookedAt =
+    THRESHOLD(kLsmRangeObjects, size_t{64});  // objects with range deletions, in one turn
+constexpr auto kDeadObjectsMax =
+    THRESHOLD(kLsmDeadObjects, size_t{16});  // objects between a table's ends that are looked at
 
 }  // namespace
 
@@ -210,9 +213,8 @@ void Compactor::RemoveIdleRanges() {
   const auto& names = core_->objects.with_ranges();
   std::vector<std::string> objects;
   auto it = names.lower_bound(ranges_from_);
-  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kRangesLookedAt;
-  for (; it != names.end() && objects.size() < objects_max; ++it) objects.push_back(*it);
-  ranges_from_ = objects.size() == objects_max ? objects.back() + '\0' : std::string();
+  for (; it != names.end() && objects.size() < kRangesLookedAt; ++it) objects.push_back(*it);
+  ranges_from_ = objects.size() == kRangesLookedAt ? objects.back() + '\0' : std::string();
   for (const std::string& object : objects) {
     const DirectoryEntry* state = core_->objects.FindEvenDropped(object);
     const BatchSeq upto = PurgedUpto(object);

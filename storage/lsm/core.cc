@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/threshold.h"
 #include "storage/log/quarantine.h"
 
 namespace paxosstore::storage::lsm {
 namespace {
 
-constexpr size_t kRemovedAtOnce = 8;
+constexpr auto kRemovedAtOnce = THRESHOLD(kLsmRemovedFiles, size_t{8});
 
 }  // namespace
 
@@ -71,8 +71,7 @@ void Core::Fail(const absl::Status& status) {
 
 // A file that cannot be removed now is removed at the next start.
 void Core::RemoveReleased() {
-  const size_t files_max = BUGGIFY(kEngineTinyStep) ? 1 : kRemovedAtOnce;
-  for (size_t i = 0; i < files_max && !released.empty(); ++i) {
+  for (size_t i = 0; i < kRemovedAtOnce && !released.empty(); ++i) {
     const FileNumber number = released.back();
     released.pop_back();
     CHECK(!manifest.tables().tables.contains(number));

@@ -3,16 +3,17 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "storage/lsm/merging_cursor.h"
 #include "storage/lsm/purge.h"
 
 namespace paxosstore::storage::lsm {
 namespace {
 
-constexpr size_t kToldAtOnce = 256;  // objects, in one turn of the executor
+constexpr auto kToldAtOnce =
+    THRESHOLD(kLsmFlushedObjects, size_t{256});  // objects, in one turn of the executor
 
 }  // namespace
 
@@ -146,8 +147,7 @@ void Flusher::Install(const absl::Status& edited) {
 void Flusher::TellSome() {
   Installed& flush = telling_.front();
   const size_t from = flush.next;
-  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kToldAtOnce;
-  const size_t to = std::min(from + objects_max, flush.objects.size());
+  const size_t to = from + kToldAtOnce.Cap(flush.objects.size() - from);
   flush.next = to;
   for (size_t i = from; i < to; ++i) TakeOver(flush.objects[i], flush.before, flush.upto);
   const std::weak_ptr<char> alive = alive_.Watch();

@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/lsm/batch_writer.h"
 #include "storage/lsm/compactor.h"
 #include "storage/lsm/core.h"
@@ -19,7 +20,8 @@
 namespace paxosstore::storage {
 namespace {
 
-constexpr size_t kReportedAtOnce = 256;  // objects, in one turn of the executor
+constexpr auto kReportedAtOnce =
+    THRESHOLD(kLsmOpenedObjects, size_t{256});  // objects, in one turn of the executor
 
 }  // namespace
 
@@ -69,8 +71,7 @@ void LsmEngine::Impl::Begin(const absl::Status& manifest_durable) {
 void LsmEngine::Impl::ReportRecovered(const std::string& from) {
   std::vector<std::pair<std::string, EntryId>> durable;
   auto it = core.objects.all().lower_bound(from);
-  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kReportedAtOnce;
-  for (; it != core.objects.all().end() && durable.size() < objects_max; ++it) {
+  for (; it != core.objects.all().end() && durable.size() < kReportedAtOnce; ++it) {
     const bool whole = !it->second.dropped && it->second.last <= core.flushed;
     durable.emplace_back(it->first, whole ? it->second.meta.applied : EntryId());
   }
@@ -80,7 +81,7 @@ void LsmEngine::Impl::ReportRecovered(const std::string& from) {
     core.hooks.on_durable(object, applied);
     if (watch.expired()) return;
   }
-  if (durable.size() < objects_max) return;
+  if (durable.size() < kReportedAtOnce) return;
   core.executor->Post(
       alive.Guard([this, next = durable.back().first + '\0'] { ReportRecovered(next); }));
 }
@@ -99,15 +100,15 @@ void LsmEngine::Impl::FlushDeletions() {
 void LsmEngine::Impl::AfterWrite(uint64_t bytes) {
   const bool frees_room =
       core.short_of_room && lsm::MayFreeRoom(*core.version, core.memtable->elements());
-  if (core.memtable->bytes() >= core.options.memtable_bytes || frees_room ||
-      BUGGIFY(kLsmTinyMemtable)) {
+  if (CROSSES(kMemtableBytes, core.memtable->bytes() >= core.options.memtable_bytes) ||
+      frees_room || BUGGIFY(kLsmTinyMemtable)) {
     core.Rotate();
     flusher.StartSoon();
   }
   FlushDeletions();
   if (!core.released.empty()) compactor.StartSoon();
   const uint64_t waiting = core.version->level(lsm::Family::kElements, 0).size();
-  if (waiting >= 2 * uint64_t{core.options.level0_tables}) {
+  if (CROSSES(kLsmLevel0Tables, waiting >= 2 * uint64_t{core.options.level0_tables})) {
     compactor.Help(std::min(bytes * waiting, core.options.step_bytes));
   }
   core.CheckInvariants();

@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::lsm {
 
@@ -26,7 +27,7 @@ void Manifest::Pump() {
   busy_ = true;
   // Twice as large: with many tables every edit would write all of them otherwise.
   const uint64_t limit = std::max(options_.manifest_bytes, 2 * whole_bytes_);
-  if (rewrite_ || file_bytes_[0] > limit) return RewriteCopy(1);
+  if (rewrite_ || CROSSES(kManifestBytes, file_bytes_[0] > limit)) return RewriteCopy(1);
   WriteEdit();
 }
 

@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::lsm {
 namespace {
@@ -34,7 +35,7 @@ absl::StatusOr<bool> MergeJob::Step(uint64_t bytes) {
   begun_ = true;
   uint64_t seen = 0;
   for (; input_->Valid(); input_->Next()) {
-    if (seen >= bytes) return false;
+    if (CROSSES(kLsmStepBytes, seen >= bytes)) return false;
     seen += input_->key().size() + input_->record().value.size() + kRecordCost;
     if (keep_(input_->key(), input_->record())) RETURN_IF_ERROR(Add());
   }
@@ -49,7 +50,8 @@ absl::Status MergeJob::Add() {
                                                   core_->options, &core_->io));
   }
   RETURN_IF_ERROR(writer_->Add(input_->key(), input_->record()));
-  return writer_->data_bytes() >= table_bytes_ ? FinishTable() : absl::OkStatus();
+  return CROSSES(kTableBytes, writer_->data_bytes() >= table_bytes_) ? FinishTable()
+                                                                     : absl::OkStatus();
 }
 
 absl::Status MergeJob::FinishTable() {

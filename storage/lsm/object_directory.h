@@ -13,6 +13,7 @@
 #include "absl/container/btree_map.h"
 #include "absl/container/btree_set.h"
 #include "core/base/ids.h"
+#include "core/base/threshold.h"
 #include "storage/lsm/key.h"
 
 namespace paxosstore::storage::lsm {
@@ -49,7 +50,7 @@ bool DecodeRange(std::string_view bytes, RangeDelete& range);
 
 using RangeDeletes = std::vector<RangeDelete>;  // oldest first
 // For one object. If it has more, the engine rewrites tables to remove them.
-inline constexpr size_t kRangesKept = 16;
+inline constexpr auto kRangesKept = THRESHOLD(kLsmRanges, size_t{16});
 
 struct DirectoryEntry {
   ObjectMeta meta;

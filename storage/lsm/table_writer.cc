@@ -7,11 +7,13 @@
 #include "core/base/check.h"
 #include "core/base/codec.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::lsm {
 namespace {
 
-constexpr size_t kWriteBytes = 64 << 10;  // handed to the disk at a time
+constexpr auto kWriteBytes =
+    THRESHOLD(kLsmWrittenBytes, size_t{64} << 10);  // handed to the disk at a time
 constexpr uint32_t kIndexRestartInterval = 8;
 
 }  // namespace
@@ -49,7 +51,8 @@ absl::Status TableWriter::Add(std::string_view key, const RecordView& record) {
   info_.last = std::max(info_.last, record.seq);
   info_.newest = std::max(info_.newest, record.entry);
   newest_in_block_ = std::max(newest_in_block_, record.entry);
-  if (data_.size() < options_.block_bytes && !BUGGIFY(kLsmTinyBlock)) return absl::OkStatus();
+  if (!CROSSES(kLsmBlockBytes, data_.size() >= options_.block_bytes) && !BUGGIFY(kLsmTinyBlock))
+    return absl::OkStatus();
   return FinishBlock();
 }
 
@@ -67,7 +70,7 @@ absl::Status TableWriter::FinishBlock() {
   PutVarint(entry, newest_in_block_.value());
   index_.Add(info_.largest, entry);
   newest_in_block_ = EntryId();
-  const bool full = buffer_.size() >= kWriteBytes || BUGGIFY(kEngineTinyWrite);
+  const bool full = buffer_.size() >= kWriteBytes;
   return full ? WriteOut() : absl::OkStatus();
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::storage::main_delta {
 namespace {
 
@@ -25,7 +27,7 @@ void History::Remember(const DeltaLayers& layers, EntryId entry, uint64_t bytes_
       EntryId& newest = names_[name];
       if (newest == EntryId()) bytes_ += kNameOverhead + name.size();
       newest = std::max(newest, change.entry);
-      if (bytes_ > bytes_max) return Reset(entry);
+      if (CROSSES(kHistoryBytes, bytes_ > bytes_max)) return Reset(entry);
     }
   }
 }

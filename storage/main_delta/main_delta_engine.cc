@@ -4,16 +4,16 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/damaged_object.h"
 #include "storage/main_delta/changes.h"
 
 namespace paxosstore::storage::main_delta {
 namespace {
 
-constexpr size_t kReportedAtOnce = 1000;
+constexpr auto kReportedAtOnce = THRESHOLD(kDeltaOpenedObjects, size_t{1000});
 
 }  // namespace
 
@@ -335,8 +335,7 @@ void MainDeltaEngine::OnStarted() {
 void MainDeltaEngine::ReportRecovered(const std::string& from) {
   std::vector<std::pair<std::string, EntryId>> found;
   auto at = tables_.all().lower_bound(from);
-  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kReportedAtOnce;
-  for (; at != tables_.all().end() && found.size() < objects_max; ++at) {
+  for (; at != tables_.all().end() && found.size() < kReportedAtOnce; ++at) {
     const bool durable = at->second->head <= log_.durable();
     found.emplace_back(at->first, durable ? at->second->applied : EntryId());
   }
@@ -346,7 +345,7 @@ void MainDeltaEngine::ReportRecovered(const std::string& from) {
     TellDurable(name, entry);
     if (watch.expired()) return;  // the host has destroyed the engine
   }
-  if (found.size() < objects_max) return;
+  if (found.size() < kReportedAtOnce) return;
   executor_->Post(
       alive_.Guard([this, next = found.back().first + '\0'] { ReportRecovered(next); }));
 }

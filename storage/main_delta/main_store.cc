@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "storage/log/file_format.h"
 #include "storage/log/found_file.h"
 #include "storage/log/quarantine.h"
@@ -16,7 +17,7 @@ namespace paxosstore::storage::main_delta {
 namespace {
 
 // Many restarts leave many small files; beyond so many the smallest is emptied into a larger one.
-constexpr size_t kUnderfullMax = 8;
+constexpr auto kUnderfullMax = THRESHOLD(kSmallMainFiles, size_t{8});
 // When the disk is nearly full: so much garbage is borne at most, in percent; a file ends after
 // this part of what it may hold.
 constexpr uint32_t kGarbageWhenShort = 10;
@@ -81,7 +82,7 @@ absl::Status MainStore::OpenNext() {
 }
 
 absl::StatusOr<std::shared_ptr<const Run>> MainStore::Append(BuiltRun built) {
-  if (tail_ != nullptr && tail_->bytes >= FileBytes()) tail_ = nullptr;
+  if (tail_ != nullptr && CROSSES(kMainFileBytes, tail_->bytes >= FileBytes())) tail_ = nullptr;
   if (tail_ == nullptr) RETURN_IF_ERROR(OpenNext());
   built.place.file = tail_->number;
   built.place.offset = tail_->bytes;

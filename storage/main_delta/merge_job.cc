@@ -6,6 +6,7 @@
 #include "core/base/buggify.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::main_delta {
 
@@ -80,7 +81,8 @@ absl::Status MergeJob::WriteSome(const Piece& piece, uint64_t& bytes) {
     builder_.Add(cursor_->name(), cursor_->value());
     bytes -= std::min<uint64_t>(bytes, cursor_->name().size() + cursor_->value().size() + 1);
     cursor_->Next();
-    const bool full = builder_.bytes() >= options_.run_bytes || BUGGIFY(kTinyRun);
+    const bool full =
+        CROSSES(kRunBytes, builder_.bytes() >= options_.run_bytes) || BUGGIFY(kTinyRun);
     if (full) RETURN_IF_ERROR(FinishRun());
   }
   RETURN_IF_ERROR(cursor_->status());

@@ -8,13 +8,14 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "storage/main_delta/merge_job.h"
 
 namespace paxosstore::storage::main_delta {
 namespace {
 
 constexpr uint64_t kTinyDeltaBytes = 100;
-constexpr uint64_t kUnsyncedStepsMax = 16;
+constexpr auto kUnsyncedStepsMax = THRESHOLD(kUnsyncedMergeSteps, uint64_t{16});
 // An object that is small beside its history is as well copied whole.
 constexpr uint64_t kHistoryPart = 16;
 
@@ -68,7 +69,7 @@ void Merger::Assist(uint64_t bytes) {
   if (active_ == 0 && queue_.empty()) return;
   const uint64_t percent = std::max(options_.delta_percent_max, 1u);
   assist_ += bytes * 2 * (100 / percent + 1);
-  while (assist_ >= options_.step_bytes && Step(options_.step_bytes)) {
+  while (CROSSES(kDeltaStepBytes, assist_ >= options_.step_bytes) && Step(options_.step_bytes)) {
     assist_ -= options_.step_bytes;
   }
   assist_ = std::min(assist_, options_.step_bytes);
@@ -178,7 +179,8 @@ void Merger::Abandon(ObjectTable& table) {
 // Several merges share a sync; a long one is synced bit by bit, so that no sync takes long.
 void Merger::Sync() {
   const bool merging = active_ != 0 || (!queue_.empty() && !awaiting_room_);
-  const bool much = mains_->unsynced_bytes() > kUnsyncedStepsMax * options_.step_bytes;
+  const bool much = CROSSES(kUnsyncedMergeSteps,
+                            mains_->unsynced_bytes() > kUnsyncedStepsMax * options_.step_bytes);
   const bool due = much || (!merging && !finished_.empty());
   if (syncing_ || !due) return;
   syncing_ = true;

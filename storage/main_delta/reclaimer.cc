@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "core/base/buggify.h"
+#include "core/base/threshold.h"
 #include "core/elements/element_batch.h"
 
 namespace paxosstore::storage::main_delta {
 namespace {
 
-constexpr size_t kObjectsAStep = 256;
+constexpr auto kObjectsAStep = THRESHOLD(kReclaimedObjects, size_t{256});
 // Many restarts leave many small log files: each counts for a part of a full one at least.
 constexpr uint64_t kSmallFilePart = 16;
 
@@ -22,7 +22,8 @@ bool Reclaimer::LogTooLong() const {
   const uint64_t bytes =
       std::max(log_->bytes_in_use(), log_->files() * (options_.log_file_bytes / kSmallFilePart));
   return log_->files() > 1 &&
-         bytes > std::max(options_.log_bytes_min, 2 * tables_->log_bytes_needed());
+         CROSSES(kDeltaLogBytes,
+                 bytes > std::max(options_.log_bytes_min, 2 * tables_->log_bytes_needed()));
 }
 
 // Makes the oldest file needless: whatever object begins there is merged, or written again at the
@@ -34,8 +35,7 @@ bool Reclaimer::ReclaimLog() {
     return false;
   }
   uint64_t bytes = 0;
-  const size_t objects_max = BUGGIFY(kEngineTinyStep) ? 1 : kObjectsAStep;
-  for (size_t i = 0; i < objects_max && bytes < options_.step_bytes; ++i) {
+  for (size_t i = 0; i < kObjectsAStep && bytes < options_.step_bytes; ++i) {
     const auto at = tables_->by_log_file().lower_bound(log_cursor_);
     if (at == tables_->by_log_file().end() || at->first.first > oldest) {
       log_cursor_ = {};
@@ -51,7 +51,8 @@ bool Reclaimer::ReclaimLog() {
 // A delta that is small beside its object is carried on; any other is better merged.
 void Reclaimer::MergeOrCarry(ObjectTable& table, uint64_t& bytes) {
   const uint64_t delta = table.delta_bytes();
-  const bool small = delta <= options_.carry_bytes_max && delta * 4 <= table.main_bytes();
+  const bool small = !CROSSES(kCarriedDeltaBytes, delta > options_.carry_bytes_max) &&
+                     delta * 4 <= table.main_bytes();
   if (delta > 0 && !small) return merger_->Queue(table);
   bytes += table.weighed.log_bytes;
   Carry(table);
@@ -84,8 +85,8 @@ bool Reclaimer::ReclaimMemory() {
   uint64_t rest = tables_->delta_bytes();
   size_t looked_at = 0;
   for (auto at = tables_->by_delta_file().begin();
-       at != tables_->by_delta_file().end() && rest > options_.all_deltas_bytes_max &&
-       looked_at < kObjectsAStep;
+       at != tables_->by_delta_file().end() &&
+       CROSSES(kAllDeltaBytes, rest > options_.all_deltas_bytes_max) && looked_at < kObjectsAStep;
        ++at, ++looked_at) {
     ObjectTable& table = *at->second;
     rest -= table.weighed.delta_bytes;

@@ -10,6 +10,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::storage::main_delta {
 namespace {
@@ -119,7 +120,8 @@ size_t BlockOf(const RunIndex& index, std::string_view name) {
 void RunBuilder::Add(std::string_view name, std::string_view value) {
   block_.Add(name, value);
   ++elements_;
-  if (block_.bytes() >= block_bytes_ || BUGGIFY(kTinyBlock)) FinishBlock();
+  if (CROSSES(kMainBlockBytes, block_.bytes() >= block_bytes_) || BUGGIFY(kTinyBlock))
+    FinishBlock();
 }
 
 void RunBuilder::FinishBlock() {

@@ -53,7 +53,7 @@ class RelayTest : public testing::Test {
 
 TEST_F(RelayTest, AHealthyPeerMissesNothingHoweverFarItLags) {
   for (const char* name : {"a", "b", "c"}) Publish(name, Outbox::kKeptBytesMax / 2);
-  EXPECT_GT(outbox_.Lag(now_), Outbox::kKeptBytesMax);
+  EXPECT_GT(outbox_.Lag(now_), Outbox::kKeptBytesMax.value());
   Exchange();
   EXPECT_THAT(seen_, ElementsAre("a", "b", "c"));
   EXPECT_EQ(outbox_.Lag(now_), 0u);

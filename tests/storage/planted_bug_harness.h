@@ -18,6 +18,7 @@
 #include "core/base/buggify.h"
 #include "core/base/check.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "sim/store/library.h"
 
 namespace paxosstore {
@@ -41,14 +42,18 @@ class ScopedBug {
 };
 
 // While this object lives, half of the buggify points are active, and each of those fires at one
-// visit in eight.
+// visit in eight. A quarter of the thresholds have their least values.
 class RandomChoices final : public BuggifySource {
  public:
   explicit RandomChoices(uint64_t seed)
       : active_(sim::SubSeed(seed, "active")), stream_(sim::SubSeed(seed, "buggify"), nullptr) {
     paxsim::internal_buggify::source = this;
+    SetThresholds(/*lowers=*/true);
   }
-  ~RandomChoices() { paxsim::internal_buggify::source = nullptr; }
+  ~RandomChoices() {
+    paxsim::internal_buggify::source = nullptr;
+    SetThresholds(/*lowers=*/false);
+  }
   bool Fires(BuggifyPoint point) override {
     if ((active_ >> (PositionOf(point) % 64) & 1) == 0) return false;
     const bool fires = stream_.Below(8) == 0;
@@ -58,6 +63,17 @@ class RandomChoices final : public BuggifySource {
   static inline sim::Counts counts;  // how often each point has fired, in all instances
 
  private:
+  void SetThresholds(bool lowers) const {
+#define PAXOSSTORE_THRESHOLD(name, scope, least, most, what) \
+  if (std::string_view(#scope) == "kData")                   \
+    internal_threshold::lowered<HashOfName(#name)> =         \
+        lowers && sim::SubSeed(active_, #name) % 4 == 0 ? (least) : UINT64_MAX;
+#define PAXOSSTORE_SETTING(...)
+#include "sim/store/run/thresholds.def"
+#undef PAXOSSTORE_SETTING
+#undef PAXOSSTORE_THRESHOLD
+  }
+
   // Returns the position of `point` in core/base/buggify.def.
   static size_t PositionOf(BuggifyPoint point) {
     static constexpr BuggifyPoint kPoints[] = {

@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/cluster/declaration_record.h"
 #include "core/model/key_table.h"
 #include "net/admin/newest_objects.h"
@@ -36,7 +37,7 @@ constexpr char kMinorityRisks[] =
     "missing, deleted keys may reappear, and a value may be one that was never chosen";
 constexpr char kCannotWrite[] = "cannot write to standard output";
 constexpr uint64_t kUndecidedNamedMax = 20;
-constexpr size_t kExportBufferBytes = 64 << 10;
+constexpr auto kExportBufferBytes = THRESHOLD(kExportBufferBytes, size_t{64} << 10);
 
 struct ExportFlags {
   std::vector<std::string> paths;

@@ -17,6 +17,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/cluster/declared_objects.h"
 #include "core/model/limits.h"
 #include "core/model/object_dump.h"
@@ -41,9 +42,9 @@ If the nodes have users, put an administrator's name into PAXOSCTL_USER and the 
 Exit codes: 0 done, 1 done, but the reported objects are missing from the backup, 2 failed.)";
 
 // This many objects are written concurrently, so that they share syncs.
-constexpr size_t kRestoreClients = 16;
+constexpr auto kRestoreClients = THRESHOLD(kRestoreClients, size_t{16});
 // The file is read in chunks. A chunk ends at this size, once it has an object for each client.
-constexpr size_t kChunkBytes = 4 << 20;
+constexpr auto kChunkBytes = THRESHOLD(kRestoreChunkBytes, size_t{4} << 20);
 
 struct BackupSummary {
   uint64_t objects = 0;

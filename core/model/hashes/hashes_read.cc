@@ -133,7 +133,7 @@ Reply EvaluateFieldsFrom(const Command& command, Keyspace& keys) {
   const int64_t most = ParseInt64(command.args[2]).value_or(1);
   // Older versions ask for fewer fields and take a short reply for the end of the hash, so the byte
   // limit does not apply to them.
-  const size_t bytes_max = most == int64_t{kFieldsOfPiece} ? kBytesOfPiece : SIZE_MAX;
+  const size_t bytes_max = std::cmp_equal(most, kFieldsOfPiece.value()) ? kBytesOfPiece : SIZE_MAX;
   size_t bytes = 0;
   std::vector<Reply> items;
   hash.Scan({.from = command.args[1], .to = {}},

@@ -5,13 +5,14 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::model {
 namespace {
 
 // Up to this many elements are deleted one by one. More are deleted as a range, which makes later
 // reads more expensive.
-constexpr uint64_t kFew = 16;
+constexpr auto kFew = THRESHOLD(kListRemovals, uint64_t{16});
 
 End Other(End end) { return end == End::kLeft ? End::kRight : End::kLeft; }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/imports.h"
+#include "core/base/threshold.h"
 #include "core/model/collection.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
@@ -33,13 +34,13 @@ bool ChargeScan(ScriptRun& run, size_t bytes) {
 // Reduces `names` to the page that begins at `cursor`, and returns the cursor of the next page.
 // Each call of a scan reads all names, so pages are large even if `count` is small.
 uint64_t KeepPage(std::vector<std::string>& names, uint64_t cursor, uint64_t count) {
-  constexpr uint64_t kPageNamesMin = 4096;
+  constexpr auto kPageNamesMin = THRESHOLD(kScriptScanNames, uint64_t{4096});
   const auto place_of = [](const std::string& name) {
     return (MixSeed(HashOfName(name)) >> (64 - kScriptCursorBits)) | 1;
   };
   std::erase_if(names, [&](const std::string& name) { return place_of(name) < cursor; });
-  count = std::max(count, kPageNamesMin);
-  if (names.size() <= count) return 0;
+  count = std::max(count, kPageNamesMin.value());
+  if (!CROSSES(kScriptScanNames, names.size() > count)) return 0;
   std::vector<uint64_t> places(names.size());
   std::ranges::transform(names, places.begin(), place_of);
   std::ranges::nth_element(places, places.begin() + static_cast<ptrdiff_t>(count));
@@ -51,14 +52,14 @@ uint64_t KeepPage(std::vector<std::string>& names, uint64_t cursor, uint64_t cou
 // Returns the keys that match `options`, or nullopt if the pattern could also match keys outside
 // the script's object.
 std::optional<std::vector<std::string>> MatchingKeys(ScriptRun& run, const CursorOptions& options) {
-  constexpr size_t kKeysAtOnce = 256;
+  constexpr auto kKeysAtOnce = THRESHOLD(kScriptScanKeys, size_t{256});
   const std::string prefix = LiteralPrefixOf(options.pattern.value_or("*"));
   // Two different keys are in one object only if their common prefix determines the object.
   if (!MayUseKey(run, prefix + "a") || !MayUseKey(run, prefix + "b")) return std::nullopt;
   std::vector<std::string> names;
   std::string from = prefix;
   // The batches start small, so that few keys beyond the prefix are read.
-  for (size_t batch = 1;; batch = std::min(2 * batch, kKeysAtOnce)) {
+  for (size_t batch = 1;; batch = kKeysAtOnce.Cap(2 * batch)) {
     const Keyspace::Found found = run.keys.FindFrom(from, batch);
     run.scan_work += found.value_bytes / LuaState::kBytesEach;
     for (const auto& [key, type] : found.keys) {

@@ -5,18 +5,22 @@
 
 #include "core/base/codec.h"
 #include "core/base/imports.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore::model {
 namespace {
 
 constexpr uint32_t kLevelsMax = 12;
+constexpr auto kBitsOfLevel = THRESHOLD(kRankLevelBits, uint32_t{5});
 constexpr size_t kMarkerPrefixBytes = 2;  // the kind and the level
 
 // Returns the highest marker level of an element. Stored data depends on this function, so it must
 // not change.
 uint32_t LevelOf(std::string_view position) {
   const int zeros = std::countr_zero(MixSeed(HashOfName(position)));
-  return std::min(kLevelsMax, static_cast<uint32_t>(zeros) / 5);
+  const uint32_t level = std::min(kLevelsMax, static_cast<uint32_t>(zeros) / kBitsOfLevel);
+  (void)CROSSES(kRankLevelBits, level > 1);
+  return level;
 }
 
 uint64_t CountIn(std::string_view value) {

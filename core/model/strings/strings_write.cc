@@ -5,6 +5,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/model/command_table.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -153,7 +154,7 @@ Reply EvaluateAppend(const Command& command, Keyspace& keys) {
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
   uint64_t size = (before == nullptr ? 0 : before->value.size()) + tail.size();
   // A fresh key takes any value that a client could send, as with SET.
-  if (before != nullptr && size > kValueBytesMax) return TooLongError();
+  if (before != nullptr && CROSSES(kStringBytes, size > kValueBytesMax)) return TooLongError();
   keys.Put(command.args[0]).value += tail;
   return Reply::Integer(static_cast<int64_t>(size));
 }
@@ -169,7 +170,7 @@ Reply EvaluateSetrange(const Command& command, Keyspace& keys) {
   size_t size = before == nullptr ? 0 : before->value.size();
   if (bytes.empty()) return Reply::Integer(static_cast<int64_t>(size));
   uint64_t end = static_cast<uint64_t>(*offset) + bytes.size();
-  if (end > kValueBytesMax) return TooLongError();
+  if (CROSSES(kStringBytes, end > kValueBytesMax)) return TooLongError();
   std::string& value = keys.Put(command.args[0]).value;
   if (end > size) value.resize(end, '\0');
   value.replace(static_cast<size_t>(*offset), bytes.size(), bytes);

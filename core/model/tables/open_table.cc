@@ -6,6 +6,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/model/element_name.h"
 #include "core/model/errors.h"
 #include "core/model/tables/table_errors.h"
@@ -76,7 +77,7 @@ void Table::Scan(const Range& range, Collection::Visit visit) const {
 }
 
 void Table::ScanEqual(const Datum& value, const Range& range, Collection::Visit visit) const {
-  constexpr size_t kKeysAtOnce = 64;
+  constexpr auto kKeysAtOnce = THRESHOLD(kTableIndexKeys, size_t{64});
   const std::string prefix = EntryPrefix(value);
   std::string from(range.from);
   std::optional<std::string> to(range.to);

@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_core.h"
 
 namespace paxosstore {
@@ -96,7 +97,8 @@ void Backlog::OnShrunk() {
 }
 
 bool Backlog::IsFull() const {
-  return Counted() > core_->options.backlog_bytes_max && !PLANTED_BUG(kBacklogUnbounded);
+  return CROSSES(kBacklogBytes, Counted() > core_->options.backlog_bytes_max) &&
+         !PLANTED_BUG(kBacklogUnbounded);
 }
 
 bool Backlog::Ignores(const Message& message) {

@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/runtime/runtime.h"
 
 namespace paxosstore {
@@ -13,9 +14,9 @@ namespace {
 
 // The known lengths of the peers' logs are persisted once one of them has grown by more than this
 // many records.
-constexpr uint64_t kRecordsUnwritten = 100;
+constexpr auto kRecordsUnwritten = THRESHOLD(kUnsavedLogLength, uint64_t{100});
 // An operator's tool may need seconds to ask again, while it waits for nodes that are down.
-constexpr Duration kPollFor = Seconds(30);
+constexpr auto kPollFor = THRESHOLD(kProgressPollAge, Seconds(30));
 
 }  // namespace
 
@@ -120,7 +121,8 @@ void Heartbeats::WriteHeardLogs() {
   if (members_->generations.rejoining()) return;
   const Generations& written = core_->seam.store->generations();
   const bool longer = std::ranges::any_of(members_->groups.neighbours(), [&](NodeId node) {
-    return members_->generations->LogOf(node) > written.LogOf(node) + kRecordsUnwritten;
+    return CROSSES(kUnsavedLogLength,
+                   members_->generations->LogOf(node) > written.LogOf(node) + kRecordsUnwritten);
   });
   if (longer) members_->generations.Write([] {});
 }

@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
@@ -15,7 +16,7 @@ namespace {
 // is late because it waits behind the others. If even the nearest replicas take that long, asking
 // more replicas only adds to the load.
 Duration QueueTime(const PeerHealth& health, const Group& group, const ShardOptions& options) {
-  constexpr uint64_t kMany = 32;
+  constexpr auto kMany = THRESHOLD(kUnansweredQueries, uint64_t{32});
   if (health.detector.backlog() < kMany) return {};
   return std::min(health.RoundTrip(group) * 2, options.resend_after);
 }

@@ -18,8 +18,7 @@ void ReadQueries::Ask(NodeId whom, ReadQuery query) {
   const bool is_long = query.object.size() > model::kObjectNameBytesMax;
   queries.push_back(std::move(query));
   any_ = true;
-  if (is_long || queries.size() == core_->options.Capped(kBundledMax) || core_->turn_depth == 0)
-    Send(whom, queries);
+  if (is_long || queries.size() == kBundledMax || core_->turn_depth == 0) Send(whom, queries);
 }
 
 void ReadQueries::Send() {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "boost/container/flat_map.hpp"
+#include "core/base/threshold.h"
 #include "core/messages/message.h"
 #include "core/replica/context/members.h"
 #include "core/replica/context/shard_core.h"
@@ -15,7 +16,7 @@ namespace paxosstore {
 class ReadQueries {
  public:
   // The most queries in one message. More would keep the receiver from other work.
-  static constexpr size_t kBundledMax = 64;
+  static constexpr auto kBundledMax = THRESHOLD(kBundledQueries, size_t{64});
 
   ReadQueries(ShardCore* core, Members* members) : core_(core), members_(members) {}
 

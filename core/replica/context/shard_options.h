@@ -93,21 +93,6 @@ struct ShardOptions {
   // Damaged files are kept until their content is restored from other replicas. If they exceed this
   // size, the shard stops.
   uint64_t quarantine_bytes_max = uint64_t{4} << 30;
-  // This caps the page sizes, step sizes and queue lengths that have no setting of their own. The
-  // simulator lowers it, so that a small run reaches those limits. REQUIRES: at least 2.
-  uint32_t internal_limit_max = UINT32_MAX;
-
-  // Returns `limit`, a number of items, capped at `internal_limit_max`.
-  template <typename Count>
-  Count Capped(Count limit) const {
-    return static_cast<uint64_t>(limit) < internal_limit_max
-               ? limit
-               : static_cast<Count>(internal_limit_max);
-  }
-  // Returns `limit`, a number of bytes, capped at 64 times `internal_limit_max`.
-  uint64_t CappedBytes(uint64_t limit) const {
-    return std::min(limit, uint64_t{internal_limit_max} * 64);
-  }
 };
 
 }  // namespace paxosstore

@@ -23,7 +23,7 @@ bool Unanimity::Suits(const ObjectLog& log, const Value& value) const {
   // The owner of the entry skips the prepare and needs only a majority. But at entry 1 it has to
   // sync before it sends.
   if (log.MayGoFast() && !log.IsUnwritten()) return false;
-  if (StringBytes(value) > core_->options.CappedBytes(kValueBytesMax)) return false;
+  if (StringBytes(value) > kValueBytesMax) return false;
   return log.MayGoUnanimous() && Suits(log.group());
 }
 

@@ -6,6 +6,7 @@
 
 #include <optional>
 
+#include "core/base/threshold.h"
 #include "core/paxoslog/object_log.h"
 #include "core/replica/context/peer_health.h"
 #include "core/replica/context/shard_core.h"
@@ -16,7 +17,7 @@ class Unanimity {
  public:
   // The largest value that is proposed without a prepare to all three replicas. For a larger one a
   // prepare costs relatively little, and a resend after a late vote costs much.
-  static constexpr size_t kValueBytesMax = 64 << 10;
+  static constexpr auto kValueBytesMax = THRESHOLD(kUnanimousValueBytes, size_t{64} << 10);
 
   Unanimity(ShardCore* core, PeerHealth* health) : core_(core), health_(health) {}
 

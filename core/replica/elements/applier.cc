@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/elements/held_entries.h"
 #include "core/replica/objects/entry_effects.h"
 
@@ -17,7 +18,7 @@ namespace {
 
 // If the engine is more than this many entries behind, it pays to check for a gap before the
 // entries are read.
-constexpr uint64_t kFarBehind = 16;
+constexpr auto kFarBehind = THRESHOLD(kEntriesBehind, uint64_t{16});
 constexpr uint64_t kGatheredInUpgradeMax = 512 << 20;
 
 }  // namespace
@@ -96,9 +97,8 @@ void Applier::GiveUpToGap(Object& object, EntryId applied) {
 // upgraded, a copy over existing elements is gathered in memory up to a much larger size.
 ElementCopy Applier::NewCopy(const Object& object) const {
   const bool may_import = core_->seam.store->data_format() >= kDataFormatOfAlternateNames;
-  return ElementCopy(
-      core_->engine.Applied(object.name), core_->engine.ImportProgress(object.name),
-      may_import ? core_->options.CappedBytes(ElementCopy::kGatheredMax) : kGatheredInUpgradeMax);
+  return ElementCopy(core_->engine.Applied(object.name), core_->engine.ImportProgress(object.name),
+                     may_import ? ElementCopy::kGatheredMax : kGatheredInUpgradeMax);
 }
 
 void Applier::CancelImport(const Object& object) {
@@ -121,7 +121,7 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
     } else if (in_memory != object.engine.unapplied.rend() && in_memory->first == entry) {
       value = in_memory->second;
     } else {
-      const bool is_far = entry.value() - applied.value() > core_->options.Capped(kFarBehind);
+      const bool is_far = entry.value() - applied.value() > kFarBehind;
       if (is_far && !std::exchange(looked, true) && HasGap(core_, object, applied, entry))
         return false;
       value = LoadKept(core_, object, entry);

@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/elements/element_digest.h"
 
 namespace paxosstore {
@@ -16,7 +17,7 @@ namespace {
 // in any engine, so a range that needs more differs anyway.
 constexpr int kPiecesMax = 4;
 // One step skips at most this many objects without elements.
-constexpr int kWithoutElementsMax = 1024;
+constexpr auto kWithoutElementsMax = THRESHOLD(kComparerSkips, 1024);
 
 }  // namespace
 
@@ -45,7 +46,7 @@ void Comparer::CompareSome() {
 // Advances to the next object with elements. Returns false if none is among the next few objects,
 // or if the round has ended.
 bool Comparer::NextObject() {
-  for (int passed = 0; passed < core_->options.Capped(kWithoutElementsMax); ++passed) {
+  for (int passed = 0; passed < kWithoutElementsMax; ++passed) {
     const std::optional<std::string_view> name = round_.Next(*core_->seam.store);
     if (!name.has_value()) break;
     if (core_->seam.engine->Applied(*name) == EntryId()) continue;

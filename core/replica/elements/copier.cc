@@ -9,6 +9,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/elements/held_entries.h"
 #include "core/runtime/runtime.h"
 
@@ -16,7 +17,7 @@ namespace paxosstore {
 namespace {
 
 // One step reads at most this many pieces' worth of entries from the local log.
-constexpr uint64_t kOwnPiecesAtOnce = 32;
+constexpr auto kOwnPiecesAtOnce = THRESHOLD(kOwnPieces, uint64_t{32});
 constexpr ExponentialBackoff kImportBackoff{.first = Seconds(1), .most = Seconds(3600)};
 
 // Returns the number of bytes in `reply`, or 0 if it was built from the local log.
@@ -200,11 +201,11 @@ bool Copier::TakeOwnEntries(Object& object) {
   if (BUGGIFY(kNoEntriesToGive) || PLANTED_BUG(kCopyChasesWrites)) return false;
   ElementsReply own;
   own.since = copying.copy.Query().since;
-  const uint64_t bytes_max =
-      core_->options.Capped(kOwnPiecesAtOnce) * core_->options.copy_piece_bytes;
+  const uint64_t bytes_max = kOwnPiecesAtOnce * core_->options.copy_piece_bytes;
   own.entries = EntriesAfter(core_, object, own.since, BUGGIFY(kTinyPieces) ? 1 : bytes_max);
   if (own.entries.empty()) return core_->failed;
   SOMETIMES(kCopyTookOwnEntries);
+  (void)CROSSES(kOwnPieces, own.since.value() + own.entries.size() < object.log().chosen().value());
   DECISION(object.name, "continues its copy with {} entries of its own log after {}",
            own.entries.size(), own.since);
   // If these entries turn out to be useless, the timer asks a donor next.

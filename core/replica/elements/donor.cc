@@ -8,6 +8,7 @@
 #include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/elements/held_entries.h"
 
 namespace paxosstore {
@@ -15,7 +16,7 @@ namespace {
 
 // Queries are dropped while the send queue to the asker exceeds this size, because the previous
 // answer may still be in it.
-constexpr uint64_t kUnderwayMax = 1 << 20;
+constexpr auto kUnderwayMax = THRESHOLD(kDonorQueueBytes, uint64_t{1} << 20);
 
 }  // namespace
 
@@ -23,8 +24,7 @@ constexpr uint64_t kUnderwayMax = 1 << 20;
 // all of those queries would starve other work, and most answers would arrive too late.
 void Donor::Receive(NodeId from, const ElementsQuery& query) {
   const Instant began = core_->Now();
-  if (rested_at_ - began > kOwedMax ||
-      core_->seam.network->Underway(from) > core_->options.CappedBytes(kUnderwayMax))
+  if (rested_at_ - began > kOwedMax || core_->seam.network->Underway(from) > kUnderwayMax)
     return DECISION(query.object, "is too busy to give node {} elements", from);
   Answer(from, query);
   rested_at_ = std::max(rested_at_, began) + std::min(core_->Now() - began, kAnswerMax) * 2;
@@ -97,7 +97,7 @@ bool Donor::AddPiece(Object& object, const ElementsQuery& query, ElementsReply* 
   }
   reply->version = piece->version;
   reply->changes = std::move(piece->changes);
-  reply->finished = piece->finished;
+  reply->finished = !CROSSES(kCopyPieceBytes, !piece->finished);
   return true;
 }
 

@@ -5,6 +5,7 @@
 #include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
@@ -12,9 +13,9 @@ namespace {
 // Queued copies start after a pause of at least kRestLeast. At most kLookedAtOnce objects are
 // examined at a time.
 constexpr Duration kRestLeast = Milliseconds(2);
-constexpr int kLookedAtOnce = 32;
+constexpr auto kLookedAtOnce = THRESHOLD(kQueuedCopies, 32);
 // FindMissing reads this many entries of the store's directory, which is in memory, at a time.
-constexpr size_t kSearchedAtOnce = 1024;
+constexpr auto kSearchedAtOnce = THRESHOLD(kSearchedObjects, size_t{1024});
 
 }  // namespace
 
@@ -24,7 +25,9 @@ void ObjectElements::OnChosen(Object& object) {
   // An entry that does not depend on earlier elements supersedes all earlier entries.
   if (value->elements != Value::Elements::kChanged) object.engine.unapplied.clear();
   object.engine.unapplied.emplace_back(object.log().chosen(), value);
-  if (object.engine.unapplied.size() >= core_->options.apply_entries_max || BUGGIFY(kApplyAtOnce)) {
+  if (CROSSES(kUnappliedEntries,
+              object.engine.unapplied.size() >= core_->options.apply_entries_max) ||
+      BUGGIFY(kApplyAtOnce)) {
     if (applier.BringUp(object) == Applier::Level::kBehind) object.engine.unapplied.clear();
     return;
   }
@@ -74,8 +77,7 @@ void ObjectElements::CopyNextSoon() {
   core_->seam.executor->After(
       std::max(rested_at_ - core_->Now(), kRestLeast), core_->Guarded([this] {
         if (copies.HasNext()) rested_at_ = core_->Now() + core_->RestAfterRepair({}, kRestLeast);
-        for (int i = 0;
-             i < core_->options.Capped(kLookedAtOnce) && copies.HasNext() && !core_->failed; ++i) {
+        for (int i = 0; i < kLookedAtOnce && copies.HasNext() && !core_->failed; ++i) {
           if (Object* object = objects_->Get(copies.TakeNext()))
             copier.Prepare(*object, /*wanted=*/false);
         }
@@ -131,7 +133,7 @@ void ObjectElements::ApplyAll() {
 
 void ObjectElements::OnDurable(std::string_view object, EntryId entry) {
   const uint64_t kept = core_->options.kept_entries;
-  if (core_->failed || entry.value() <= kept) return;
+  if (core_->failed || !CROSSES(kKeptEntries, entry.value() > kept)) return;
   DECISION(object, "releases entries up to {}: the engine has entry {} on disk",
            entry.value() - kept, entry);
   core_->seam.store->Release(object, EntryId(entry.value() - kept));

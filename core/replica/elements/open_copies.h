@@ -12,6 +12,7 @@
 
 #include "absl/container/btree_set.h"
 #include "core/base/check.h"
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/objects/object.h"
 
@@ -64,7 +65,7 @@ class OpenCopies {
   // Returns the names for ShardStats::lacking_elements.
   std::vector<std::string> FirstNames() const;
   // Returns whether another background copy (one that no request waits for) may start.
-  bool HasRoom() const { return count_ < core_->options.copies_max; }
+  bool HasRoom() const { return !CROSSES(kRunningCopies, count_ >= core_->options.copies_max); }
   ObjectList<CopyTag>& list() { return list_; }
 
   // Checks that `count_` equals the number of objects being copied, and that none of them is also

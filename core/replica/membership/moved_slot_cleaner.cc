@@ -8,12 +8,13 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr size_t kSweptAtOnce = 512;
+constexpr auto kSweptAtOnce = THRESHOLD(kSweptObjects, size_t{512});
 constexpr Duration kStepLeast = Milliseconds(2);
 
 struct Listing {
@@ -69,13 +70,12 @@ void MovedSlotCleaner::DropElements() {
   if (!MayGoOn()) return;
   step_began_ = core_->Now();
   StorageEngine& engine = *core_->seam.engine;
-  Listing listing =
-      ListAfter(cursor_, *core_->seam.store, engine, core_->options.Capped(kSweptAtOnce));
+  Listing listing = ListAfter(cursor_, *core_->seam.store, engine, kSweptAtOnce);
   std::vector<std::string>& names = listing.names;
   std::erase_if(names,
                 [this](const std::string& name) { return members_->groups.Of(name) != nullptr; });
   const bool last = !listing.upto.has_value();
-  if (!last) cursor_ = *listing.upto;
+  if (CROSSES(kSweptObjects, !last)) cursor_ = *listing.upto;
   some_were_busy_ |=
       std::erase_if(names, [this](const std::string& name) {
         return !objects_->Evict(name) || !objects_->Evict(DefaultObjectOf(SlotOfObject(name)));
@@ -116,7 +116,7 @@ void MovedSlotCleaner::RemoveFromLog(const std::vector<std::string>& names, bool
   in_flight_ = !names.empty();
   core_->seam.store->Barrier(core_->IfDurable([this, last] {
     in_flight_ = false;
-    sweeping_ = !last;
+    sweeping_ = CROSSES(kSweptObjects, !last);
     if (last && !some_were_busy_) done_in_ = begun_in_;
     if (last) return;
     core_->seam.executor->After(core_->RestAfterRepair(core_->Now() - step_began_, kStepLeast),

@@ -10,6 +10,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
@@ -17,7 +18,8 @@ namespace {
 
 // Limits on the messages that are buffered while a configuration is adopted, because the disk may
 // stall for long. Messages that are dropped meanwhile are resent by their senders.
-constexpr size_t kEarlyMax = 4096, kEarlyValueBytesMax = 16 << 10;
+constexpr size_t kEarlyMax = 4096;
+constexpr auto kEarlyValueBytesMax = THRESHOLD(kEarlyValueBytes, size_t{16} << 10);
 constexpr Duration kTellAgainAfter = Milliseconds(5);
 
 }  // namespace
@@ -195,7 +197,7 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
     const bool is_small = paxos == nullptr || ValueBytes(*paxos) <= kEarlyValueBytesMax;
     // A bundle can be three times as large as the largest value that is buffered.
     const size_t limit = rows != nullptr && rows->bundle.has_value() ? kEarlyMax / 3 : kEarlyMax;
-    if (is_small && early_.size() < core_->options.Capped(limit) &&
+    if (is_small && early_.size() < THRESHOLD(kEarlyMessages, limit) &&
         !PLANTED_BUG(kEarlyMessagesDropped))
       early_.emplace_back(from, frame);
     DECISION(kWholeNode,

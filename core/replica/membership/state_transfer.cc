@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/paxoslog/default_object.h"
 #include "core/replica/objects/object_names.h"
 
@@ -15,8 +16,8 @@ namespace {
 
 // The number of objects read in one batch, normally and while catching up with new keys. Client
 // requests may have to wait behind a batch.
-constexpr size_t kTakenAtOnce = 8;
-constexpr uint64_t kHurriedAtOnce = 256;
+constexpr auto kTakenAtOnce = THRESHOLD(kTransferredObjects, size_t{8});
+constexpr auto kHurriedAtOnce = THRESHOLD(kHurriedObjects, uint64_t{256});
 
 }  // namespace
 
@@ -59,8 +60,7 @@ void StateTransfer::List() {
   const ListQuery query{core_->NextRound(), page_.upto};
   const NodeId self = core_->seam.self;
   requests_->listing.Next(
-      query,
-      {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query, core_->options)}},
+      query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
       InThisRun([this](ObjectPage page) {
         if (!page.refused.empty()) return List();
         if (page.live_keys > keys_ && !PLANTED_BUG(kTakeoverChasesNewKeys))
@@ -83,8 +83,8 @@ void StateTransfer::ReadSome() {
   }
   if (!core_->seam.store->HasRoom())
     return Later(core_->options.resend_after, &StateTransfer::ReadSome);
-  const size_t at_once = std::clamp<uint64_t>(hurry_for_, core_->options.Capped(kTakenAtOnce),
-                                              core_->options.Capped(kHurriedAtOnce));
+  const size_t at_once = kHurriedAtOnce.Cap(
+      std::max<uint64_t>(hurry_for_, kTakenAtOnce.Cap(reading_ + page_.objects.size())));
   for (; reading_ < at_once && !page_.objects.empty(); ++reading_) {
     Object* object = objects_->Get(page_.objects.back());
     if (object == nullptr) return;

@@ -8,6 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/objects/entry_effects.h"
 
 namespace paxosstore {
@@ -158,7 +159,7 @@ ElementCopy::Step ElementCopy::Keep(ElementBatch batch, bool last, EntryId entry
   }
   gathered_bytes_ += BytesOf(batch);
   std::move(batch.ops.begin(), batch.ops.end(), std::back_inserter(gathered_.ops));
-  if (gathered_bytes_ > gathered_max_) {
+  if (CROSSES(kGatheredBytes, gathered_bytes_ > gathered_max_)) {
     DECISION(CurrentObject(),
              "restarts its copy as an import: {} bytes are too many to keep in memory",
              gathered_bytes_);

@@ -22,6 +22,7 @@
 #include <string_view>
 
 #include "core/base/ids.h"
+#include "core/base/threshold.h"
 #include "core/elements/element_batch.h"
 #include "core/messages/message.h"
 
@@ -29,7 +30,7 @@ namespace paxosstore {
 
 class ElementCopy {
  public:
-  static constexpr uint64_t kGatheredMax = 8 << 20;
+  static constexpr auto kGatheredMax = THRESHOLD(kGatheredBytes, uint64_t{8} << 20);
 
   // Starts or resumes copying one object's data from other replicas. `applied` is the object's last
   // log entry in the storage engine, and `progress` is the engine's resume point of an unfinished

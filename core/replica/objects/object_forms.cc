@@ -4,6 +4,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 #include "core/replica/objects/objects.h"
 
@@ -12,7 +13,7 @@ namespace paxosstore {
 namespace {
 
 // One task demotes at most this many objects, so that it does not delay requests.
-constexpr int kDemotedAtOnce = 256;
+constexpr auto kDemotedAtOnce = THRESHOLD(kDemotedObjects, 256);
 
 }  // namespace
 
@@ -134,7 +135,7 @@ void ObjectForms::DemoteLater(Object& object) {
 // An object with work in progress stays a candidate. One that cannot be a row for another reason,
 // such as a pending promise, becomes a candidate again with its next chosen entry.
 void ObjectForms::DemoteDue() {
-  for (int i = 0; i < core_->options.Capped(kDemotedAtOnce) && !due_.empty(); ++i) {
+  for (int i = 0; i < kDemotedAtOnce && !due_.empty(); ++i) {
     Object& object = due_.front();
     due_.pop_front();
     if (!object.Idle()) {

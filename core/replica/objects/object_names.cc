@@ -3,15 +3,16 @@
 #include <algorithm>
 
 #include "core/base/place.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr size_t kNamesPerReply = 512;
+constexpr auto kNamesPerReply = THRESHOLD(kListedNames, size_t{512});
 // Replies are kept small, because a reply that arrives after the asker's timeout is useless.
-constexpr size_t kBytesPerReply = 256 << 10;
-constexpr size_t kLookedAtPerReply = 8192;
+constexpr auto kBytesPerReply = THRESHOLD(kListedBytes, size_t{256} << 10);
+constexpr auto kLookedAtPerReply = THRESHOLD(kListingLooks, size_t{8192});
 
 bool IsAskedFor(const ListQuery& query, const EntryStore::Summary& s) {
   const bool may_have_keys =
@@ -22,8 +23,7 @@ bool IsAskedFor(const ListQuery& query, const EntryStore::Summary& s) {
 // Lists object names in the order of their places (PlaceOfObject). A reply never ends between two
 // objects of one place, because the asker could not resume there.
 ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
-                           absl::FunctionRef<bool(std::string_view object)> counts,
-                           size_t looked_at_max) {
+                           absl::FunctionRef<bool(std::string_view object)> counts) {
   ListReply reply;
   reply.round = query.round;
   reply.next_place = kObjectPlaces;
@@ -33,7 +33,7 @@ ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
   store.VisitByPlace(*query.from_place, [&](const EntryStore::Summary& s) {
     const uint32_t place = PlaceOfObject(s.object);
     const bool is_full =
-        reply.objects.size() >= limit || bytes >= kBytesPerReply || looked_at >= looked_at_max;
+        reply.objects.size() >= limit || bytes >= kBytesPerReply || looked_at >= kLookedAtPerReply;
     if (is_full && place != last_place) {
       reply.next_place = place;
       return false;
@@ -51,20 +51,18 @@ ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
 }  // namespace
 
 ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
-                    absl::FunctionRef<bool(std::string_view object)> counts,
-                    const ShardOptions& options) {
-  const size_t looked_at_max = options.Capped(kLookedAtPerReply);
-  if (query.from_place.has_value()) return NamesHeldByPlace(store, query, counts, looked_at_max);
+                    absl::FunctionRef<bool(std::string_view object)> counts) {
+  if (query.from_place.has_value()) return NamesHeldByPlace(store, query, counts);
   ListReply reply;
   reply.round = query.round;
   reply.upto = query.after;
   // The limit is at least 2. A single object could be the one with the empty name, and a query
   // cannot resume after that name.
   const size_t limit =
-      std::clamp<size_t>(query.limit == 0 ? kNamesPerReply : query.limit, 2, looked_at_max);
+      std::clamp<size_t>(query.limit == 0 ? kNamesPerReply : query.limit, 2, kLookedAtPerReply);
   size_t looked_at = 0, bytes = 0;
   const auto is_full = [&] { return reply.objects.size() >= limit || bytes >= kBytesPerReply; };
-  while (!reply.finished && !is_full() && looked_at < looked_at_max) {
+  while (!reply.finished && !is_full() && looked_at < kLookedAtPerReply) {
     const size_t wanted = limit - reply.objects.size();
     size_t seen = 0;
     store.Visit(reply.upto, wanted, [&](const EntryStore::Summary& s) {
@@ -77,14 +75,14 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
     looked_at += seen;
     reply.finished = seen < wanted && !is_full();
   }
+  (void)CROSSES(kListedNames, query.limit == 0 && reply.objects.size() == kNamesPerReply.value());
   return reply;
 }
 
 ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
-                     NodeId other, const ListQuery& query, const ShardOptions& options) {
+                     NodeId other, const ListQuery& query) {
   ListReply reply = NamesHeld(
-      store, query, [&](std::string_view object) { return members.groups.Share(other, object); },
-      options);
+      store, query, [&](std::string_view object) { return members.groups.Share(other, object); });
   reply.live_keys = objects.writer.CountKeys(Slots());
   if (!query.with_keys) return reply;
   for (const SlotGroup& group : members.configuration.groups)

@@ -17,13 +17,12 @@ namespace paxosstore {
 // returns true. If `query.with_keys` is set, lists only objects that may have keys. That includes
 // objects with a pending entry, which may create a key.
 ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
-                    absl::FunctionRef<bool(std::string_view object)> counts,
-                    const ShardOptions& options = {});
+                    absl::FunctionRef<bool(std::string_view object)> counts);
 
 // Lists the page that `query` asks for, of the objects that both this replica and `other` hold. The
 // reply also carries this replica's key counts.
 ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
-                     NodeId other, const ListQuery& query, const ShardOptions& options);
+                     NodeId other, const ListQuery& query);
 
 }  // namespace paxosstore
 

@@ -4,6 +4,7 @@
 #include "core/base/check.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
@@ -65,7 +66,9 @@ void ResidentObjects::Weigh(Object& object) {
 
 void ResidentObjects::Shrink(size_t keep, uint64_t keep_bytes,
                              absl::FunctionRef<void(Object&)> leaving) {
-  const auto too_much = [&] { return size_ > keep || bytes_ > keep_bytes; };
+  const auto too_much = [&] {
+    return CROSSES(kResidentObjects, size_ > keep) || CROSSES(kResidentBytes, bytes_ > keep_bytes);
+  };
   for (int looks = kLooksMax; size_ > 0 && too_much() && looks > 0; --looks) {
     Object& object = by_recency_.back();
     by_recency_.pop_back();

@@ -8,6 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/objects/objects.h"
 
 namespace paxosstore {
@@ -18,7 +19,9 @@ namespace {
 constexpr uint64_t kBytesBesideValue = 16;
 // Eviction may examine this many rows for each turn and for each cached value, but no more than
 // kRowLooksMax in one turn.
-constexpr uint64_t kLooksPerTurn = 8, kLooksPerValue = 64, kRowLooksMax = 8192;
+constexpr uint64_t kLooksPerTurn = 8;
+constexpr uint64_t kLooksPerValue = 64;
+constexpr auto kRowLooksMax = THRESHOLD(kEvictionRows, uint64_t{8192});
 constexpr uint32_t kRowTimeMask = (1u << RowMemory::kTimeBits) - 1;
 
 // Allocators round sizes up anyway, and the next value of a row often fits into the same buffer.
@@ -179,12 +182,12 @@ void RowTable::Uncache(RowMemory& memory) {
 void RowTable::Shrink(uint64_t keep, uint64_t keep_bytes) {
   const uint64_t earned = std::exchange(looks_, 0);
   const auto is_full = [&] { return size_ > keep || bytes_ > keep_bytes; };
-  const auto owes_marks = [&] { return unmarked_ > core_->options.Capped(kUnmarkedMax); };
+  const auto owes_marks = [&] { return unmarked_ > kUnmarkedMax; };
   if (!is_full() && !owes_marks()) return;
   EntryStore& store = *core_->seam.store;
   const uint64_t rows = store.counts().objects;
   looks_ = std::min(kLooksPerTurn + earned, 2 * rows);
-  const uint64_t now = std::min(looks_, kRowLooksMax);
+  const uint64_t now = kRowLooksMax.Cap(looks_);
   looks_ -= now;
   for (uint64_t i = 0; i < now; ++i) {
     if (++hand_ >= rows) hand_ = 0;

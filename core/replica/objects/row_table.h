@@ -11,6 +11,7 @@
 #include <optional>
 #include <string_view>
 
+#include "core/base/threshold.h"
 #include "core/paxoslog/row_rules.h"
 #include "core/replica/context/shard_core.h"
 
@@ -31,7 +32,7 @@ class RowTable {
  public:
   // After a crash, each chosen entry that the store has as pending must be settled again. So no
   // more than about this many are left unmarked.
-  static constexpr uint64_t kUnmarkedMax = 1 << 18;
+  static constexpr auto kUnmarkedMax = THRESHOLD(kUnmarkedRows, uint64_t{1} << 18);
 
   RowTable(ShardCore* core, Objects* objects) : core_(core), objects_(objects) {}
 

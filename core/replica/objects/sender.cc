@@ -6,17 +6,18 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
 // No large catch-up value is sent while the peer's send queue exceeds this size, to protect votes.
-constexpr uint64_t kBackedUpBytes = 16 << 20;
+constexpr auto kBackedUpBytes = THRESHOLD(kCatchUpQueueBytes, uint64_t{16} << 20);
 
 }  // namespace
 
 bool Sender::IsLarge(const PaxosMessage& message) const {
-  return ValueBytes(message) > core_->options.small_value_bytes_max;
+  return CROSSES(kSmallValueBytes, ValueBytes(message) > core_->options.small_value_bytes_max);
 }
 
 bool Sender::IsLarge(const ValuePtr& value) const {
@@ -80,7 +81,7 @@ void Sender::Send(Object& object, ProtocolStep::Send& send) {
   CHECK_NE(send.to, core_->seam.self);
   const bool catches_up = send.message.chosen.has_value() && send.message.chosen->value != nullptr;
   if (catches_up && IsLarge(send.message) &&
-      core_->seam.network->Underway(send.to) > core_->options.CappedBytes(kBackedUpBytes)) {
+      core_->seam.network->Underway(send.to) > kBackedUpBytes) {
     DECISION(object.name, "withholds a large chosen value from node {}, whose send queue is full",
              send.to);
     return;

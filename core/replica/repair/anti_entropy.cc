@@ -10,6 +10,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
@@ -21,25 +22,24 @@ constexpr int64_t kRestPerPiece = 2;
 constexpr Duration kRestMax = Milliseconds(100);
 // Anti-entropy speeds up once this many objects differ, because writes in progress cannot explain
 // that many.
-constexpr uint32_t kMuch = 16;
+constexpr auto kMuch = THRESHOLD(kDifferingObjects, uint32_t{16});
 // Anti-entropy yields to client requests after it has read, or sent repairs for, this many objects.
-constexpr size_t kReadAtOnce = 32;
-constexpr size_t kAnsweredAtOnce = 16;
+constexpr auto kReadAtOnce = THRESHOLD(kDigestObjects, size_t{32});
+constexpr auto kAnsweredAtOnce = THRESHOLD(kRepairsSent, size_t{16});
 // No value is sent while the peer's send queue exceeds this size, because votes would be delayed or
 // dropped.
-constexpr uint64_t kQueueMax = 4 << 20;
+constexpr auto kQueueMax = THRESHOLD(kRepairQueueBytes, uint64_t{4} << 20);
 constexpr Duration kForQueue = Milliseconds(1);
 // A comparison scans at most this many objects, including those of other groups, for each object
 // that it may compare.
-constexpr size_t kPassedOverMax = 16;
+constexpr auto kPassedOverMax = THRESHOLD(kForeignObjects, size_t{16});
 
 // Returns the number of objects in an accelerated step, which shrinks while repair is throttled.
 // Pauses between steps reduce how many clients wait. Only smaller steps reduce how long they wait.
 size_t ObjectsOfHurriedStep(ShardCore& core) {
   const size_t most = size_t{core.options.anti_entropy_objects} * 2;
   if (PLANTED_BUG(kSlowedStepsStayLarge)) return most;
-  return std::max(most / core.repair.Slowdown(core.Now()),
-                  std::min(most, core.options.Capped(kReadAtOnce)));
+  return std::max(most / core.repair.Slowdown(core.Now()), std::min(most, kReadAtOnce.value()));
 }
 
 // Merges `found` into ShardStats::recovering, and removes the objects that have been recovered.
@@ -74,7 +74,7 @@ void AntiEntropy::Start() {
 // the engine has applied it.
 void AntiEntropy::SettleAlone() {
   const Instant begun = core_->Now();
-  const Page page = ReadPage(cursor_, core_->options.Capped(kReadAtOnce));
+  const Page page = ReadPage(cursor_, kReadAtOnce);
   SOMETIMES_IF(!page.behind.empty() || !page.pending.empty(), kSettledAlone);
   for (const std::string& name : page.behind) {
     Object* object = objects_->Get(name);
@@ -112,7 +112,7 @@ void AntiEntropy::GoOn(Instant begun, F next) {
 // Reads `left` more objects, some at a time, and sends their versions to another replica.
 void AntiEntropy::Read(VersionDigest digest, size_t left) {
   const Instant begun = core_->Now();
-  Page page = ReadPage(digest.upto, std::min(left, core_->options.Capped(kReadAtOnce)));
+  Page page = ReadPage(digest.upto, kReadAtOnce.Cap(left));
   RepairPage(page);
   if (core_->failed) return;
   left -= std::min(left, page.seen);
@@ -126,7 +126,7 @@ void AntiEntropy::Read(VersionDigest digest, size_t left) {
 
 void AntiEntropy::BeginRound() {
   const EntryStore::Counts counts = core_->seam.store->counts();
-  const bool few = round_.differing < core_->options.Capped(kMuch) + counts.objects / 1000;
+  const bool few = round_.differing < kMuch + counts.objects / 1000;
   core_->stats.objects_behind = few ? 0 : round_.differing;
   DECISION_IF(round_.differing > 0, kWholeNode,
               "ends a round of anti-entropy: {} of {} objects differed", round_.differing,
@@ -283,10 +283,9 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
   const Instant begun = core_->Now();
   // The peer may lack any number of objects in this range.
   const size_t limit = std::max(ObjectsOfHurriedStep(*core_), page.items.size() + 1);
-  const bool last =
-      ReadShared(from, digest.upto,
-                 std::min(limit - page.items.size(), core_->options.Capped(kReadAtOnce)), page);
-  const bool enough = page.items.size() >= limit || page.seen >= limit * kPassedOverMax;
+  const bool last = ReadShared(from, digest.upto, kReadAtOnce.Cap(limit - page.items.size()), page);
+  const bool enough =
+      page.items.size() >= limit || CROSSES(kForeignObjects, page.seen >= limit * kPassedOverMax);
   if (!last && !enough) {
     return GoOn(begun, [this, from, whole = std::move(digest), read = std::move(page)]() mutable {
       Compare(from, std::move(whole), std::move(read));
@@ -322,12 +321,10 @@ void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
 void AntiEntropy::Answer(Answers answers) {
   const Instant begun = core_->Now();
   const auto is_backed_up = [&] {
-    return core_->seam.network->Underway(answers.to) > core_->options.CappedBytes(kQueueMax) &&
+    return core_->seam.network->Underway(answers.to) > kQueueMax &&
            !PLANTED_BUG(kAntiEntropyFloods);
   };
-  for (size_t i = 0;
-       i < core_->options.Capped(kAnsweredAtOnce) && !answers.left.empty() && !is_backed_up();
-       ++i) {
+  for (size_t i = 0; i < kAnsweredAtOnce && !answers.left.empty() && !is_backed_up(); ++i) {
     if (Answer(answers.to, answers.left.front())) ++answers.reply.differ;
     answers.last = std::move(answers.left.front().object);
     answers.left.pop_front();
@@ -418,8 +415,7 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
       cursor_, found, inventory_->FetchesAll());
   // Do not overtake the inventory, which obeys the rate limit that the operator has set.
   if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
-  const bool much = !round_.found_little || found >= core_->options.Capped(kMuch) ||
-                    (found > 0 && BUGGIFY(kHurryForOne));
+  const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
   // New keys may be created faster than the regular steps cover them. The round would then never
   // end.
   const bool overdue =

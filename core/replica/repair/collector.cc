@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 #include "core/paxoslog/default_object.h"
 
@@ -15,11 +16,11 @@ namespace {
 
 // While there is work, a step follows after this time, and examines about this many objects.
 constexpr Duration kCollectEvery = Milliseconds(10);
-constexpr size_t kCollectedAtOnce = 256;
+constexpr auto kCollectedAtOnce = THRESHOLD(kCollectedObjects, size_t{256});
 // No further slot is visited while this many proposals are undecided.
-constexpr size_t kSkipsUnderWayMax = 512;
+constexpr auto kSkipsUnderWayMax = THRESHOLD(kCollectorProposals, size_t{512});
 // One visit handles at most this many tombstones. The others are left for the next one.
-constexpr size_t kTombstonesPerVisitMax = 4096;
+constexpr auto kTombstonesPerVisitMax = THRESHOLD(kVisitedTombstones, size_t{4096});
 // Messages about a default object name all records of the slot. To bound that cost, a slot is left
 // alone while it has more than this many records for each tombstone.
 constexpr size_t kRecordsPerTombstoneMax = 16;
@@ -131,9 +132,7 @@ void Collector::Step() {
     if (store.counts().defaults > 0) DropOrphans();
   }
   if (now >= remove_at_ && !removable_.empty()) FlushEngine();
-  for (size_t i = 0;
-       i < 2 * core_->options.Capped(kCollectedAtOnce) && !flushed_.empty() && !core_->failed;
-       ++i) {
+  for (size_t i = 0; i < 2 * kCollectedAtOnce && !flushed_.empty() && !core_->failed; ++i) {
     const auto next = flushed_.extract(flushed_.begin());
     Remove(next.key(), next.mapped());
   }
@@ -141,8 +140,7 @@ void Collector::Step() {
     const Object* object = objects_->Peek(name);
     return object == nullptr || !object->log().attempting();
   });
-  for (size_t seen = 0; seen < core_->options.Capped(kCollectedAtOnce) &&
-                        proposing_.size() < core_->options.Capped(kSkipsUnderWayMax) &&
+  for (size_t seen = 0; seen < kCollectedAtOnce && proposing_.size() < kSkipsUnderWayMax &&
                         !by_due_.empty() && by_due_.begin()->first <= now && !core_->failed;) {
     seen += Visit(by_due_.extract(by_due_.begin()).value().second);
   }
@@ -168,11 +166,9 @@ void Collector::DropOrphans() {
   if (sweep_.generation != members_->generations->own) sweep_ = {members_->generations->own, ""};
   if (!sweep_.after.has_value()) return;
   std::vector<std::string> names;
-  core_->seam.engine->Visit(*sweep_.after, core_->options.Capped(kTombstonesPerVisitMax),
+  core_->seam.engine->Visit(*sweep_.after, kTombstonesPerVisitMax,
                             [&](std::string_view name, EntryId) { names.emplace_back(name); });
-  sweep_.after = names.size() < core_->options.Capped(kTombstonesPerVisitMax)
-                     ? std::nullopt
-                     : std::optional(names.back());
+  sweep_.after = names.size() < kTombstonesPerVisitMax ? std::nullopt : std::optional(names.back());
   for (const std::string& name : names) {
     if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
     if (Object* object = objects_->Get(name)) applier_->BringUp(*object);
@@ -263,8 +259,7 @@ size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
     // needs no message.
     if (s.tombstone && s.chosen == default_object.log().chosen() && !s.pending)
       removable_.emplace(s.object, s.chosen);
-    if (s.tombstone && ++tombstones <= core_->options.Capped(kTombstonesPerVisitMax))
-      names.emplace_back(s.object);
+    if (s.tombstone && ++tombstones <= kTombstonesPerVisitMax) names.emplace_back(s.object);
   });
   Plan& plan = plans_.at(slot);
   const bool has_advanced = std::exchange(plan.summary, std::nullopt).has_value();

@@ -2,12 +2,13 @@
 
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
 // One step checks at most this many of the objects in `missing_`.
-constexpr int kLookedAtMax = 256;
+constexpr auto kLookedAtMax = THRESHOLD(kDamagedObjects, 256);
 
 }  // namespace
 
@@ -15,7 +16,7 @@ void DamagedFiles::Poll() {
   if (phase_ != Phase::kNothing) return;
   files_ = core_->seam.store->quarantine();
   if (files_.files.empty()) return;
-  if (files_.bytes > core_->options.quarantine_bytes_max) {
+  if (CROSSES(kQuarantineBytes, files_.bytes > core_->options.quarantine_bytes_max)) {
     return core_->Fail(absl::FailedPreconditionError(
         std::to_string(files_.bytes) + " bytes of damaged files are in quarantine (the first is " +
         files_.files[0] +
@@ -32,7 +33,7 @@ void DamagedFiles::NoteMissing(std::string_view name, EntryId chosen) {
 void DamagedFiles::Check(bool all_seen) {
   if (phase_ == Phase::kLooking && all_seen) phase_ = Phase::kWaiting;
   if (phase_ != Phase::kWaiting || members_->generations.rejoining()) return;
-  for (int i = 0; i < core_->options.Capped(kLookedAtMax) && !missing_.empty(); ++i) {
+  for (int i = 0; i < kLookedAtMax && !missing_.empty(); ++i) {
     const auto first = missing_.begin();
     if (!IsBack(first->first, first->second)) return;
     if (core_->failed) return;

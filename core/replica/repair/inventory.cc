@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 #include "core/replica/objects/object_names.h"
 
@@ -15,7 +16,7 @@ namespace {
 
 // At most this many recoveries start together, because clients of the other replicas wait behind
 // their queries.
-constexpr int64_t kStartedAtOnce = 16;
+constexpr auto kStartedAtOnce = THRESHOLD(kStartedRecoveries, int64_t{16});
 
 }  // namespace
 
@@ -25,9 +26,8 @@ void Inventory::Receive(NodeId from, const ListQuery& query) {
   if (!members_->generations->knows_all && !recovery_->IsForced())
     return DECISION(kWholeNode,
                     "does not list its objects for node {}: it does not know all of them", from);
-  const auto message = std::make_shared<Message>(
-      ListShared(*core_->seam.store, *members_, *objects_,
-                 query.with_keys ? core_->seam.self : from, query, core_->options));
+  const auto message = std::make_shared<Message>(ListShared(
+      *core_->seam.store, *members_, *objects_, query.with_keys ? core_->seam.self : from, query));
   message->configuration = members_->configuration.id;
   if (members_->spoken_as.contains(from)) return members_->Send(from, message);
   core_->seam.network->Send(from, message);  // `from` is no member; it only forwards requests.
@@ -140,8 +140,7 @@ void Inventory::BeginPage(const ListReply& reply) {
 void Inventory::BeginSome() {
   int64_t objects = 0;
   for (auto next = round_->open.upper_bound(round_->begun);
-       next != round_->open.end() && objects < core_->options.Capped(kStartedAtOnce);
-       ++next, ++objects) {
+       next != round_->open.end() && objects < kStartedAtOnce; ++next, ++objects) {
     round_->begun = *next;
   }
   const bool last = round_->open.upper_bound(round_->begun) == round_->open.end();
@@ -214,7 +213,7 @@ void Inventory::ListOwn() {
   const auto is_held = [this](std::string_view name) {
     return members_->groups.Of(name) != nullptr;
   };
-  BeginPage(NamesHeld(store, {0, round_->cursors[round_->asked]}, is_held, core_->options));
+  BeginPage(NamesHeld(store, {0, round_->cursors[round_->asked]}, is_held));
 }
 
 }  // namespace paxosstore

@@ -6,19 +6,20 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
 // The byte budget of one step. A step may exceed it by one object; later steps are then skipped
 // until the excess is paid off.
-constexpr uint64_t kBytesAtOnce = uint64_t{4} << 20;
+constexpr auto kBytesAtOnce = THRESHOLD(kScrubbedBytes, uint64_t{4} << 20);
 
 }  // namespace
 
 void Scrubber::Step() {
   if (PLANTED_BUG(kNothingScrubbed)) return;
-  bytes_ -= std::min(bytes_, core_->options.CappedBytes(kBytesAtOnce));
+  bytes_ -= kBytesAtOnce.Cap(bytes_);
   if (bytes_ == 0 && std::exchange(left_, core_->options.scrub_objects) == 0) ReadNext();
 }
 
@@ -30,7 +31,7 @@ void Scrubber::ReadNext() {
       bytes_ += core_->seam.store->Scrub(object);
       if (!core_->failed) on_read_(object);
     }
-    left_ = name.has_value() && bytes_ < core_->options.CappedBytes(kBytesAtOnce) ? left_ - 1 : 0;
+    left_ = name.has_value() && bytes_ < kBytesAtOnce ? left_ - 1 : 0;
     if (left_ > 0) ReadNext();
   }));
 }

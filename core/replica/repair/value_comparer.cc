@@ -3,12 +3,13 @@
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/base/decision.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
 // The checksums of at most this many steps of the scrubber wait to be sent, or to be compared.
-constexpr size_t kStepsQueuedMax = 8;
+constexpr auto kStepsQueuedMax = THRESHOLD(kQueuedChecksums, size_t{8});
 constexpr size_t kFindingsMax = 100;
 constexpr Duration kReportedAtLeast = Seconds(60);
 
@@ -34,7 +35,8 @@ std::optional<ValueComparer::Checksum> ValueComparer::Read(const std::string& ob
 }
 
 void ValueComparer::Add(const std::string& object) {
-  if (unsent_.size() >= kStepsQueuedMax * core_->options.scrub_objects) return;
+  if (CROSSES(kQueuedChecksums, unsent_.size() >= kStepsQueuedMax * core_->options.scrub_objects))
+    return;
   if (std::optional<Checksum> checksum = Read(object)) unsent_.push_back(*std::move(checksum));
 }
 

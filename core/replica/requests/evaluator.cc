@@ -8,6 +8,7 @@
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/object_gate.h"
 #include "core/model/change_counts.h"
 #include "core/model/key_versions.h"
@@ -163,7 +164,7 @@ bool Evaluator::RunCommands(Op& op, model::ObjectState& state, ElementOverlay& e
   op.key_counts = {};
   for (const model::Command& command : op.request.commands) {
     if (!replies.empty()) made += BytesOf(replies.back());
-    if (made > model::kMadeBytesMax) {
+    if (CROSSES(kMadeBytes, made > model::kMadeBytesMax)) {
       elements.GiveUp();
       break;
     }

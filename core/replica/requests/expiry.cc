@@ -9,20 +9,21 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
 constexpr Duration kLookEvery = Milliseconds(100);
 // The other replicas leave an expired key to the preferred replica for this long.
-constexpr uint32_t kPreferredTimeoutSeconds = 3;
+constexpr auto kPreferredTimeoutSeconds = THRESHOLD(kExpiredSeconds, uint32_t{3});
 // A replica with a backlog of expired keys must remove the oldest one at least this often, or the
 // other replicas remove them too. Each replica examines only the keys that expired first, so one
 // slow replica would otherwise delay the removal of all later keys.
 constexpr Duration kProgressTimeout = Seconds(1);
 // One check loads at most this many bytes of objects, because nothing is evicted before the turn
 // ends.
-constexpr uint64_t kLoadedBytesMax = 16 << 20;
+constexpr auto kLoadedBytesMax = THRESHOLD(kExpiryLoadedBytes, uint64_t{16} << 20);
 
 bool HasExpired(const Object& object, uint32_t now_s) {
   const ValuePtr& newest = object.log().chosen_value();
@@ -54,10 +55,10 @@ void Expiry::RemoveExpired() {
         if (members_->groups.Of(name) == nullptr) return;
         due.push_back({std::string(name), ShouldRemove(name, now_s - first_s)});
       });
-  const uint64_t bytes_max =
-      objects_->resident().bytes() + core_->options.CappedBytes(kLoadedBytesMax);
+  const uint64_t bytes_max = objects_->resident().bytes() + kLoadedBytesMax;
+  (void)CROSSES(kExpiredObjects, due.size() >= core_->options.expire_objects);
   for (const auto& [name, ours] : due) {
-    if (objects_->resident().bytes() > bytes_max) return;
+    if (CROSSES(kExpiryLoadedBytes, objects_->resident().bytes() > bytes_max)) return;
     Object* object = objects_->Get(name);
     if (object == nullptr) return;
     if (object->Idle() && !object->log().recovering()) Inspect(*object, ours, now_s);

@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/objects/backoff.h"
 #include "core/runtime/runtime.h"
 
@@ -15,7 +16,7 @@ namespace {
 
 // A replica with more unfinished disk writes than this for the object makes no claim, because it
 // would only delay the others.
-constexpr uint32_t kWritesInFlightMax = 64;
+constexpr auto kWritesInFlightMax = THRESHOLD(kClaimantWrites, uint32_t{64});
 
 Contention& ContentionOf(Object& object) {
   return object.IsContended() ? *object.requests.contention : object.requests.contention.emplace();

@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/model/reply.h"
 
 namespace paxosstore {
@@ -20,7 +21,8 @@ constexpr uint64_t kSmallPart = 32;
 void HeldAnswers::Answer(NodeId to, uint64_t round, uint64_t number, Result result) {
   uint64_t bytes = 0;
   for (const model::Reply& reply : result.replies) bytes += BytesOf(reply);
-  const bool is_large = bytes > core_->options.answer_piece_bytes / kSmallPart;
+  const bool is_large =
+      CROSSES(kAnswerPieceBytes, bytes > core_->options.answer_piece_bytes / kSmallPart);
   if (!is_large || number == 0 || core_->failed) return Send(to, {round, std::move(result)});
   const Name name{to, number};
   if (!held_.contains(name)) {

@@ -13,6 +13,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/messages/message.h"
 #include "core/replica/context/shard_core.h"
 
@@ -22,7 +23,7 @@ class HeldAnswers {
  public:
   // While the answers that wait to be fetched total this many bytes, further large answers are
   // dropped, and their requests are answered with Outcome::kUnknown.
-  static constexpr uint64_t kBytesMax = 256 << 20;
+  static constexpr auto kBytesMax = THRESHOLD(kHeldAnswerBytes, uint64_t{256} << 20);
 
   explicit HeldAnswers(ShardCore* core) : core_(core) {}
 

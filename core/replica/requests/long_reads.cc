@@ -8,6 +8,7 @@
 
 #include "core/base/check.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/replica/requests/evaluator.h"
 
 namespace paxosstore {
@@ -18,7 +19,7 @@ namespace {
 constexpr Duration kBetweenPieces = Microseconds(20);
 // At most this many long reads take turns. Further ones wait, because each read keeps its partial
 // result in memory.
-constexpr size_t kTakeTurns = 4;
+constexpr auto kTakeTurns = THRESHOLD(kLongReads, size_t{4});
 // A piece is `read_elements_max` divided by this number, so that it delays other requests even less
 // than the largest ordinary read does.
 constexpr uint32_t kPieces = 4;
@@ -124,8 +125,8 @@ void LongReads::Step() {
     return queue_->Refuse(std::move(read->op), Outcome::kRefused,
                           "timed out behind other large reads");
   }
-  if (!read->GoOn()) return Finish(*read);
-  const size_t place = std::min(reads_.size(), kTakeTurns - 1);
+  if (!CROSSES(kReadElements, read->GoOn())) return Finish(*read);
+  const size_t place = kTakeTurns.Cap(reads_.size() + 1) - 1;
   reads_.insert(reads_.begin() + static_cast<ptrdiff_t>(place), std::move(read));
 }
 

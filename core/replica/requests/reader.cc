@@ -8,12 +8,13 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
 // After this many bytes of replies, the reader yields to the requests for other objects.
-constexpr size_t kToldAtOnce = 256 << 10;
+constexpr auto kToldAtOnce = THRESHOLD(kRepliedBytes, size_t{256} << 10);
 
 // Returns whether the request names an expired key. If so, that key is removed from the decoded
 // state.
@@ -89,7 +90,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
   };
   size_t told = 0;
   for (auto op = ops.begin(); op != ops.end(); ++op) {
-    if (told > core_->options.CappedBytes(kToldAtOnce)) {
+    if (told > kToldAtOnce) {
       SOMETIMES(kReadsTookTurns);
       put_back(op);
       return true;
@@ -117,7 +118,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
         DECISION(object.name, "continues {} as a long read on a snapshot", (*op)->request);
         long_reads_->Start(object, std::move(*op));
         // Account for the elements that the aborted evaluation has read.
-        told += core_->options.CappedBytes(kToldAtOnce) / 8;
+        told += kToldAtOnce / 8;
         continue;
       }
     }

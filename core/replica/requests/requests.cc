@@ -8,6 +8,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/object_gate.h"
 #include "core/model/attached_messages.h"
 #include "core/replica/objects/object_names.h"
@@ -106,10 +107,8 @@ void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn do
   }
   const ListQuery query = ObjectListing::QueryFor(core_->NextRound(), from, limit);
   const NodeId self = core_->seam.self;
-  listing.Next(
-      query,
-      {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query, core_->options)}},
-      std::move(done));
+  listing.Next(query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
+               std::move(done));
 }
 
 bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
@@ -151,7 +150,7 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
           });
     }
   }
-  if (queue.size() >= core_->options.queue_total_max) {
+  if (CROSSES(kQueuedRequests, queue.size() >= core_->options.queue_total_max)) {
     return refuse("too many requests are waiting on this shard");
   }
   if (deadlines.Hangs(*group) && MayWrite(request))
@@ -173,7 +172,8 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
   Object* object = objects_->Get(request.object);
   if (object == nullptr) return refuse("this shard has stopped");
   const size_t leaked = MUTATE(kRefusedKeepsItsPlace, 0, core_->stats.refused);
-  const bool full = object->requests.queued.size() + leaked >= core_->options.queue_per_object_max;
+  const bool full = CROSSES(kQueuedForObject, object->requests.queued.size() + leaked >=
+                                                  core_->options.queue_per_object_max);
   if (full || BUGGIFY(kRefuseEarly)) {
     SOMETIMES(kRefusedForOverload);
     return refuse("too many requests are waiting for this object");

@@ -9,6 +9,7 @@
 #include "core/base/imports.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/sources.h"
@@ -89,7 +90,7 @@ class RemoteShares {
 WaiterNotice::Waiter ListedWaiter(const Request& request, EntryId since) {
   WaiterNotice::Waiter listed{request.waiter, since, {}};
   for (const std::string& source : SourcesOf(request.commands[0])) {
-    if (listed.sources.size() < WaiterNotice::kSourcesMax)
+    if (listed.sources.size() < THRESHOLD(kAnnouncedSources, WaiterNotice::kSourcesMax))
       listed.sources.push_back(HashOfName(source));
   }
   return listed;
@@ -301,7 +302,7 @@ void Waiting::Announce(const std::string& object) {
   if (crowd.waiters.empty()) Yield(object, std::nullopt);
   WaitingOrder::Waiters listed;
   for (const WaiterPtr& waiter : crowd.waiters) {
-    if (listed.size() == WaiterNotice::kWaitersMax) break;
+    if (listed.size() == THRESHOLD(kAnnouncedWaiters, WaiterNotice::kWaitersMax)) break;
     if (waiter->listed.has_value() && TakesWhatItFinds(waiter->request.commands[0]))
       listed.push_back(*waiter->listed);
   }

@@ -6,6 +6,7 @@
 
 #include "core/base/imports.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 // Unchanged waiters are announced again after this time, but only when their object is in use. This
 // informs the nodes that have restarted or have missed a notice.
 constexpr Duration kAnnounceWaitersAgainAfter = Seconds(1);
-constexpr size_t kObjectsWithRemoteWaitersMax = 4096;
+constexpr auto kObjectsWithRemoteWaitersMax = THRESHOLD(kAwaitedObjects, size_t{4096});
 
 // Waiters that blocked at the same version are ordered by a hash, so that no node is always first.
 std::pair<EntryId, uint64_t> RankOfWaiter(NodeId node, EntryId since) {
@@ -117,7 +118,7 @@ void WaitingOrder::Send(NodeId to, WaiterNotice notice) {
 
 // A node that crashes never withdraws its waiters, so their records would accumulate.
 void WaitingOrder::LimitMemory() {
-  if (objects_.size() <= 2 * kept_ + kObjectsWithRemoteWaitersMax) return;
+  if (!CROSSES(kAwaitedObjects, objects_.size() > 2 * kept_ + kObjectsWithRemoteWaitersMax)) return;
   std::erase_if(objects_, [this](const auto& object) {
     return !object.second.nodes.contains(context_.route->self);
   });

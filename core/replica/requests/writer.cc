@@ -11,6 +11,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 #include "core/model/key_table.h"
 #include "core/model/limits.h"
@@ -37,7 +38,8 @@ uint64_t EntryBytesMax(const ShardOptions& options, const Batch& batch) {
 // each changed element. An existing object with a long name can still be changed and deleted.
 bool IsNameTooLong(const Object& object) {
   const size_t bytes = object.name.size();
-  return (bytes > model::kObjectNameBytesMax && object.log().IsUnwritten()) ||
+  return (CROSSES(kObjectNameBytes, bytes > model::kObjectNameBytesMax) &&
+          object.log().IsUnwritten()) ||
          bytes * object.decoded.elements.changes().size() > model::kMadeBytesMax;
 }
 

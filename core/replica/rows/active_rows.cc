@@ -1,12 +1,13 @@
 #include "core/replica/rows/active_rows.h"
 
 #include "core/base/check.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 
 namespace {
 
-constexpr size_t kUnusedRowsKept = 4096;
+constexpr auto kUnusedRowsKept = THRESHOLD(kUnusedRows, size_t{4096});
 
 }  // namespace
 

@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
@@ -130,7 +131,7 @@ void ReceivedBundles::Learn(NodeId from, const Bitmap& chosen, DeliverFn deliver
 // A row is usually promoted by a conflict soon after its vote, or by the deadline of the oldest
 // bundle.
 std::string_view ReceivedBundles::VoteOf(std::string_view name, const StoredRow& row) const {
-  constexpr size_t kSearchedMax = 256;
+  constexpr auto kSearchedMax = THRESHOLD(kSearchedBundles, size_t{256});
   std::string_view value;
   const auto search = [&](const Received& received) {
     if (received.bundle.ballot != row.accepted) return;

@@ -5,6 +5,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/decision.h"
+#include "core/base/threshold.h"
 #include "core/model/command_table.h"
 #include "core/model/key_versions.h"
 #include "core/model/reply.h"
@@ -16,12 +17,13 @@ namespace paxosstore {
 namespace {
 
 // These limits keep a bundle short enough to be sent in one piece, and its replies small.
-constexpr size_t kRowNameBytesMax = 1 << 10, kRowValueBytesMax = 16 << 10;
-constexpr uint64_t kRowRepliesBytesMax = 256 << 10;
+constexpr auto kRowNameBytesMax = THRESHOLD(kRowNameBytes, size_t{1} << 10);
+constexpr auto kRowValueBytesMax = THRESHOLD(kRowValueBytes, size_t{16} << 10);
+constexpr auto kRowRepliesBytesMax = THRESHOLD(kRowReplyBytes, uint64_t{256} << 10);
 
 uint64_t ValueBytesMax(const ShardOptions& options) {
   return std::min<uint64_t>(
-      {kRowValueBytesMax, options.small_value_bytes_max, options.object_bytes_max});
+      {kRowValueBytesMax.usual(), options.small_value_bytes_max, options.object_bytes_max});
 }
 
 }  // namespace
@@ -48,7 +50,7 @@ void RowEvaluator::ReadClock(const ShardClock& clock) {
 RowEvaluator::Verdict RowEvaluator::Evaluate(ActiveRow& row, EntryId version,
                                              const ValueView& chosen) {
   const ShardOptions& options = core_->options;
-  if (row.queued.size() > options.batch_commands_max ||
+  if (CROSSES(kBatchedCommands, row.queued.size() > options.batch_commands_max) ||
       chosen.payload.size() > ValueBytesMax(options))
     return Verdict::kGeneral;
   if (!model::DecodeObjectState(chosen.payload, &state_)) return Verdict::kGeneral;

@@ -7,13 +7,14 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/base/threshold.h"
 
 namespace paxosstore {
 
 namespace {
 
 // A bundle takes no further item once it is this long.
-constexpr size_t kBundleBytes = 32 << 10;
+constexpr auto kBundleBytes = THRESHOLD(kBundleBytes, size_t{32} << 10);
 
 // Returns a number that names the generation and the start of this replica, as ShardCore::NextRound
 // does for reads. Bit 55 keeps the two kinds apart.

@@ -68,8 +68,8 @@ void BindSimulatedOnly(const Io& io, const Host& host, ShardOptions* shard) {
     }
     return shard->*member != ShardOptions().*member;
   };
-  if (is_bound("internal_limit_max", &ShardOptions::internal_limit_max))
-    io.Number("internal_limit_max", 2, UINT32_MAX, &shard->internal_limit_max);
+  io.Check(host.simulated || !io.Has("internal_limit_max"), "internal_limit_max",
+           "can be set only in a scenario");
   if (is_bound("heartbeat_every", &ShardOptions::heartbeat_every))
     io.Time("heartbeat_every", Milliseconds(1), Seconds(3600), &shard->heartbeat_every);
   if (is_bound("silent_heartbeats_max", &ShardOptions::silent_heartbeats_max))

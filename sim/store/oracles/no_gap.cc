@@ -19,6 +19,7 @@
 #include <utility>
 
 #include "absl/container/node_hash_map.h"
+#include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/paxos/group.h"
 #include "core/replica/context/shard_options.h"
@@ -645,7 +646,8 @@ void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) 
   if (HasSmallBacklog(settings)) bound = bound + bounds.timing.sync * 96;
   // A read that begins during a trial round may ask only a failed replica at first. A replica keeps
   // only a few messages of a configuration that it does not know yet.
-  if (!all_are_healthy || (MetChange(asked) && settings.internal_limit_max != UINT32_MAX))
+  if (!all_are_healthy ||
+      (MetChange(asked) && (IS_LOWERED(kEarlyMessages) || IS_LOWERED(kEarlyValueBytes))))
     bound = bound + settings.resend_after * 2;
   if (wait.idle <= bound) return;
   Fail(asked, "has waited for " + ToString(wait.idle) +

@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
@@ -52,7 +53,7 @@ class PromptAnswers final : public Oracle {
     // With low limits, a replica may drop a query that comes before its configuration, or hold back
     // a large answer. Rule 2 is not checked then.
     const ShardOptions& settings = *cluster().options().shard;
-    if (early.empty() || settings.internal_limit_max != UINT32_MAX ||
+    if (early.empty() || IS_LOWERED(kEarlyMessages) ||
         settings.small_value_bytes_max < ShardOptions().small_value_bytes_max ||
         !WasNeverDisturbed(cluster())) {
       return;

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "absl/container/flat_hash_map.h"
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
 #include "sim/store/oracles/observed_cluster.h"
@@ -156,7 +157,7 @@ class Traffic final : public Oracle {
   }
 
   const uint64_t small_bytes_max_ = cluster().options().shard->small_value_bytes_max;
-  const uint64_t queued_bytes_max_ = cluster().options().shard->CappedBytes(kRepairQueueBytesMax);
+  const uint64_t queued_bytes_max_ = THRESHOLD(kRepairQueueBytes, kRepairQueueBytesMax);
   uint64_t queued_back_ = 0;  // the bytes that were queued towards the sender at the last delivery
   // The number of delivered messages other than heartbeats, by Hop::Key. Never iterated.
   absl::flat_hash_map<uint64_t, uint64_t> heard_;

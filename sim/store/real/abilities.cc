@@ -173,6 +173,8 @@ std::vector<std::string> Differences(const sim::Scenario& scenario, const Means&
   if (!scenario.node.server.forward) {
     lines.push_back("not done: forward: false: every node has to answer the final reads");
   }
+  if (!scenario.thresholds.empty())
+    lines.push_back("not done: threshold: real nodes keep their values");
   if (scenario.buggify.has_value()) {
     lines.push_back("not done: buggify: only the simulator's build has such places");
   }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "storage/log/format.h"
 
@@ -64,24 +65,28 @@ BackgroundTimes BackgroundTimesOf(ObservedCluster& cluster) {
   const EngineStats engine = LargestEngine(cluster);
   const auto collections = static_cast<int64_t>(engine.objects);
   const Duration exchange = ExchangeTime(cluster.options());
-  // An internal limit may end a step after this many objects.
-  const int64_t capped_steps = StepsFor(objects, shard.internal_limit_max);
+  const int64_t compare_steps = StepsFor(objects, THRESHOLD(kComparerSkips, UINT64_MAX));
+  const int64_t collect_steps =
+      StepsFor(objects, std::min<uint64_t>({THRESHOLD(kCollectedObjects, UINT64_MAX),
+                                            THRESHOLD(kCollectorProposals, UINT64_MAX),
+                                            THRESHOLD(kVisitedTombstones, UINT64_MAX)}));
   const Duration per_object = Seconds(1) / std::max(shard.inventory_rate, 1u) + exchange;
   const auto bytes = static_cast<int64_t>(engine.live_bytes);
   const auto bytes_per_ms = std::max<int64_t>(shard.copy_bytes_per_second / 1000, 1);
   BackgroundTimes times;
   times.anti_entropy_round =
       shard.anti_entropy_every * StepsFor(objects, shard.anti_entropy_objects);
-  times.scrub_round = shard.anti_entropy_every *
-                      (StepsFor(objects, shard.scrub_objects) +
-                       StepsFor(LargestLog(cluster), shard.CappedBytes(kScrubbedBytesPerStep)));
+  times.scrub_round =
+      shard.anti_entropy_every *
+      (StepsFor(objects, shard.scrub_objects) +
+       StepsFor(LargestLog(cluster), THRESHOLD(kScrubbedBytes, kScrubbedBytesPerStep)));
   times.compare_round = shard.anti_entropy_every *
-                        (capped_steps + collections + StepsFor(bytes, shard.compare_bytes));
+                        (compare_steps + collections + StepsFor(bytes, shard.compare_bytes));
   times.inventory = per_object * static_cast<int64_t>(objects);
   times.copy = Milliseconds(bytes / bytes_per_ms) +
                exchange * (collections + StepsFor(bytes, shard.copy_piece_bytes));
   // A collector visits a slot twice for each batch, and may wait for two lifetimes each time.
-  times.collection = shard.tombstone_lifetime * 4 * (capped_steps + 1);
+  times.collection = shard.tombstone_lifetime * 4 * (collect_steps + 1);
   return times;
 }
 

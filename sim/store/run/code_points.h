@@ -12,7 +12,8 @@ namespace paxosstore::sim {
 
 // Returns the places where the store may make a rare but legal choice (core/base/buggify.def).
 std::span<const PointInfo> BuggifyPoints();
-// Returns the code locations that some run of a campaign should reach (core/base/sometimes.def).
+// Returns the code locations that some run of a campaign should reach (core/base/sometimes.def),
+// followed by the crossings of the thresholds (thresholds.def).
 std::span<const PointInfo> SometimesPoints();
 
 }  // namespace paxosstore::sim

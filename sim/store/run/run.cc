@@ -7,6 +7,7 @@
 
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/scenario_run.h"
+#include "sim/store/run/thresholds.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -19,7 +20,9 @@ std::unique_ptr<ScenarioRun> MakeRun(const Scenario& drawn, uint64_t seed,
 }  // namespace
 
 RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options) {
-  const Scenario drawn = DrawSwarm(scenario, seed);
+  Scenario drawn = DrawSwarm(scenario, seed);
+  if (options.guests != nullptr) KeepUsualThresholds(ThresholdInfo::kFormat, &drawn);
+  const ScopedThresholds thresholds(drawn.thresholds);
   const CheckGuard guard;
   return MakeRun(drawn, seed, options)->Complete(scenario);
 }

@@ -7,6 +7,7 @@
 #include <paxsim/performance.h>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -47,6 +48,10 @@ struct RepairSpec {
   Duration pause = Milliseconds(10);
 };
 
+// Maps the names of thresholds (thresholds.def), without their leading k, to values. A value above
+// the usual one has no effect.
+using ThresholdValues = std::map<std::string, uint64_t>;
+
 struct Scenario {
   std::string name;
   Level level = Level::kShards;
@@ -64,6 +69,7 @@ struct Scenario {
   // The chance that each buggify point (a place where core or storage may make a rare but legal
   // choice) is active in a run. If unset, no point is active, unless `swarm` draws the chance.
   std::optional<Ratio> buggify;
+  ThresholdValues thresholds;  // the thresholds that are lower than on a real node
 
   // The lengths of a run's phases. For `fault_time`, faults happen under load. Then all faults end,
   // and the cluster has `grace` to recover. During `calm_time`, every client operation must

@@ -31,6 +31,7 @@ constexpr SwarmPart kSwarmParts[] = {
     {"swarm commands", DrawCommands},
     {"swarm settings", DrawSettings},
     {"swarm storage", DrawStorage},
+    {"swarm thresholds", DrawThresholds},
     {"swarm faults", DrawFaults},
     {"swarm stalls", DrawFocus, Level::kShards},
     {"swarm end phases", DrawEndPhases, Level::kShards},
@@ -78,7 +79,10 @@ void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
   const RepairSpec::Damage damage = scenario->repair.damage;
   if (damage == RepairSpec::Damage::kLostDisk || damage == RepairSpec::Damage::kMemberChange) {
     shard.inventory_rate = 20;
-    shard.internal_limit_max = 2u << random.Below(2);
+    const uint64_t step = 2u << random.Below(2);
+    for (const char* name :
+         {"ListingLooks", "StartedRecoveries", "TransferredObjects", "HurriedObjects"})
+      scenario->thresholds[name] = step;
     return;
   }
   shard.anti_entropy_every = Milliseconds(125);
@@ -111,7 +115,7 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   world.shard->repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
   // A scrubber that reads only a few bytes in each step would also need a much longer phase.
   if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
-    world.shard->internal_limit_max = ShardOptions().internal_limit_max;
+    scenario->thresholds.erase("ScrubbedBytes");
   if (world.nodes > kLoadedNodesMax) return;
   if (SuitsNewKeys(*scenario) && random.Below(4) != 0) {
     LetNewKeysOutrunRepair(random, scenario);

@@ -19,6 +19,8 @@ void DrawClients(RandomStream& random, Scenario* scenario);
 void DrawCommands(RandomStream& random, Scenario* scenario);
 void DrawSettings(RandomStream& random, Scenario* scenario);
 void DrawStorage(RandomStream& random, Scenario* scenario);
+// Lowers some of the thresholds in thresholds.def, each independently of the others.
+void DrawThresholds(RandomStream& random, Scenario* scenario);
 void DrawFaults(RandomStream& random, Scenario* scenario);
 // For about half of the seeds, changes the scenario so that it stresses one part of the store
 // (swarm_focus.h).

@@ -5,6 +5,7 @@
 #include "core/wire/frame.h"
 #include "sim/store/run/swarm.h"
 #include "sim/store/run/swarm_focus.h"
+#include "sim/store/run/thresholds.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -25,7 +26,7 @@ void UseManyStrings(RandomStream& random, uint32_t objects, Scenario* scenario) 
   shard.queue_total_max = usual.queue_total_max;
   shard.anti_entropy_objects = usual.anti_entropy_objects;
   shard.inventory_rate = usual.inventory_rate;
-  shard.internal_limit_max = usual.internal_limit_max;
+  KeepUsualThresholds(ThresholdInfo::kShard, scenario);
   if (random.Below(4) == 0) shard.resident_objects_max = 1u << random.Below(5);
 }
 
@@ -45,6 +46,7 @@ void DrawLossAmidBundles(Scenario* scenario) {
   scenario->buggify = Ratio{0, 100};
   WorldOptions& world = scenario->world;
   *world.shard = {.resend_after = Milliseconds(120)};
+  KeepUsualThresholds(ThresholdInfo::kShard, scenario);
   world.link = {};
   world.disk.sync_latency = {Milliseconds(1), {}, {}, {}};
   scenario->workload.objects = 200;

@@ -70,12 +70,12 @@ void DrawCluster(RandomStream& random, Scenario* scenario) {
   world.link.latency.jitter = Microseconds(20 << random.Below(8));
 }
 
-// A swarm draws the settings and internal limits of a shard.
+// A swarm draws the times and rates of a shard. thresholds.def has its sizes and counts.
 
 namespace {
 
 // Changes each setting with the same chance, which the seed draws. So some runs have the defaults
-// of a real node, and others have nearly all limits tiny.
+// of a real node, and others have nearly all of them changed.
 class SettingDraws {
  public:
   explicit SettingDraws(RandomStream* random)
@@ -96,20 +96,6 @@ class SettingDraws {
   RandomStream* const random_;
   const Ratio chance_;
 };
-
-void DrawRequestLimits(SettingDraws& draw, ShardOptions* shard) {
-  draw.Small(&shard->batch_commands_max, 1, 3);
-  draw.Small(&shard->queue_per_object_max, 1, 4);
-  draw.Small(&shard->queue_total_max, 2, 8);
-  draw.Small(&shard->request_window, 1, 4);
-  draw.Small(&shard->resident_objects_max, 0, 4);
-  draw.Small(&shard->read_elements_max, 1, 8);
-  draw.Small(&shard->expire_objects, 1, 4);
-  draw.Scaled(&shard->resident_bytes_max, 1 << 10, 6);
-  draw.Scaled(&shard->backlog_bytes_max, 4 << 10, 6);
-  draw.Scaled(&shard->answer_piece_bytes, 16, 8);
-  draw.Scaled(&shard->small_value_bytes_max, 8, 8);
-}
 
 // No time-out is drawn below the time that the links and disks need.
 void DrawTimeouts(SettingDraws& draw, WorldOptions* world) {
@@ -136,10 +122,6 @@ void DrawRepair(SettingDraws& draw, ShardOptions* shard) {
 
 // These settings decide how elements get into the engines, and from replica to replica.
 void DrawElements(SettingDraws& draw, ShardOptions* shard) {
-  draw.Small(&shard->kept_entries, 0, 8);
-  draw.Small(&shard->copies_max, 1, 3);
-  draw.Small(&shard->apply_entries_max, 1, 8);
-  draw.Scaled(&shard->copy_piece_bytes, 16, 8);
   draw.Scaled(&shard->copy_bytes_per_second, 16'000, 6);
   draw.Scaled(&shard->apply_after, Milliseconds(1), 10);
 }
@@ -159,11 +141,9 @@ void DrawTombstones(RandomStream& random, Scenario* scenario) {
 void DrawSettings(RandomStream& random, Scenario* scenario) {
   ShardOptions* shard = &*scenario->world.shard;
   SettingDraws draw(&random);
-  DrawRequestLimits(draw, shard);
   DrawTimeouts(draw, &scenario->world);
   DrawRepair(draw, shard);
   DrawElements(draw, shard);
-  if (random.Below(3) == 0) shard->internal_limit_max = 2u << random.Below(4);
   if (random.Below(4) == 0) shard->unanimous_writes = false;
   DrawTombstones(random, scenario);
 }

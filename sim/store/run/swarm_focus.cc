@@ -1,6 +1,7 @@
 #include "sim/store/run/swarm_focus.h"
 
 #include "sim/store/run/swarm.h"
+#include "sim/store/run/thresholds.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -79,7 +80,10 @@ void DrawFocus(RandomStream& random, Scenario* scenario) {
   uint64_t drawn = random.Below(100);
   for (const Focus& focus : kFocuses) {
     if (drawn < focus.percent) {
-      if (!focus.keeps_faults) RemoveFaults(scenario);
+      if (!focus.keeps_faults) {
+        RemoveFaults(scenario);
+        KeepUsualThresholds(ThresholdInfo::kShard, scenario);
+      }
       return focus.draw(random, scenario);
     }
     drawn -= focus.percent;

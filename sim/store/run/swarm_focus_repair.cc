@@ -136,8 +136,9 @@ void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario) {
   *world.shard = {.kept_entries = static_cast<uint32_t>(random.Below(3)),
                   .copy_piece_bytes = 64,
                   .copies_max = 1u << random.Below(3),
-                  .copy_bytes_per_second = 1000u << random.Below(4),
-                  .internal_limit_max = 2};
+                  .copy_bytes_per_second = 1000u << random.Below(4)};
+  scenario->thresholds["GatheredBytes"] = 128;
+  scenario->thresholds["OwnPieces"] = scenario->thresholds["EntriesBehind"] = 2;
   world.link.latency = LinkOptions().latency;
   WorkloadSpec& workload = scenario->workload;
   workload = {.clients = 2,

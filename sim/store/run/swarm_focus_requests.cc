@@ -111,8 +111,12 @@ void DrawLargeValuesRun(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   *world.shard = {.backoff = Microseconds(250 << random.Below(5)),
                   .anti_entropy_every = Milliseconds(60 << random.Below(2)),
-                  .small_value_bytes_max = 1024,
-                  .internal_limit_max = random.Below(2) == 0 ? 16 : UINT32_MAX};
+                  .small_value_bytes_max = 1024};
+  if (random.Below(2) == 0) {
+    for (const char* name :
+         {"CatchUpQueueBytes", "DonorQueueBytes", "RepairQueueBytes", "UnanimousValueBytes"})
+      scenario->thresholds[name] = 1024;
+  }
   world.link.latency.base = std::min(world.link.latency.base, Milliseconds(5));
   world.store.segment_bytes = 256 << 10;
   WorkloadSpec& workload = scenario->workload;

@@ -1,5 +1,5 @@
-// A swarm draws the settings and internal limits of the log and the engines, and how the disks and
-// the power-cut probes behave.
+// A swarm draws the settings of the log and the engines that are not in thresholds.def, and how the
+// disks and the power-cut probes behave.
 //
 // A run applies a few hundred small batches. So most sizes are drawn so small that segments, merges
 // and hints come and go many times.
@@ -31,7 +31,6 @@ void DrawLog(RandomStream& random, storage::StoreOptions* store) {
   store->segment_bytes = DrawScaled(random, 2 << 10, 6);
   store->zero_chunk_bytes = DrawScaled(random, 4 << 10, 5);
   store->garbage_percent_max = DrawGarbagePercent(random);
-  if (random.Below(3) == 0) store->group_bytes_max = DrawScaled(random, 128, 5);
   if (random.Below(3) == 0) store->syncs_in_flight_max = 2 + random.Below(3);
   if (random.Below(2) == 0) store->spare_segments = static_cast<uint32_t>(random.Below(4));
   if (random.Below(3) == 0) store->seal_after = DrawMilliseconds(random, 2, 8);
@@ -71,20 +70,12 @@ void DrawBitcask(RandomStream& random, storage::BitcaskOptions* bitcask) {
 }
 
 void DrawLsm(RandomStream& random, storage::LsmOptions* lsm) {
-  lsm->memtable_bytes = DrawScaled(random, 128, 6);
-  lsm->block_bytes = DrawScaled(random, 32, 6);
   lsm->restart_interval = static_cast<uint32_t>(DrawScaled(random, 1, 5));
   lsm->compression = static_cast<storage::LsmCompression>(random.Below(3));
   lsm->filter_bits_per_key = static_cast<uint32_t>(random.Below(4) * 4);
-  lsm->table_bytes = DrawScaled(random, 128, 5);
-  lsm->level0_tables = static_cast<uint32_t>(1 + random.Below(4));
   lsm->level1_bytes = DrawScaled(random, 64, 7);
-  lsm->step_bytes = DrawScaled(random, 256, 6);
   lsm->cache_bytes = random.Below(2) * DrawScaled(random, 512, 5);
   lsm->open_tables = static_cast<uint32_t>(DrawScaled(random, 1, 7));
-  lsm->changes_kept = DrawScaled(random, 1, 8);
-  lsm->range_deletes_max = static_cast<uint32_t>(random.Below(2) * DrawScaled(random, 1, 5));
-  lsm->manifest_bytes = DrawScaled(random, 512, 5);
   lsm->retry_after = DrawMilliseconds(random, 30, 5);
 }
 
@@ -93,18 +84,10 @@ void DrawMainDelta(RandomStream& random, storage::MainDeltaOptions* main_delta) 
   main_delta->flush_after = DrawMilliseconds(random, 4, 8);
   main_delta->retry_after = DrawMilliseconds(random, 30, 5);
   main_delta->log_file_bytes = DrawScaled(random, 512, 4);
-  main_delta->log_bytes_min = DrawScaled(random, 512, 5);
-  main_delta->block_bytes = DrawScaled(random, 32, 4);
-  main_delta->run_bytes = DrawScaled(random, 64, 5);
-  main_delta->main_file_bytes = DrawScaled(random, 256, 6);
   main_delta->garbage_percent_max = DrawGarbagePercent(random);
   main_delta->delta_bytes_min = DrawScaled(random, 64, 6);
   main_delta->delta_percent_max = static_cast<uint32_t>(DrawScaled(random, 12, 4));
   main_delta->delta_bytes_max = DrawScaled(random, 512, 5);
-  main_delta->all_deltas_bytes_max = DrawScaled(random, 1 << 10, 6);
-  main_delta->step_bytes = DrawScaled(random, 64, 6);
-  main_delta->carry_bytes_max = DrawScaled(random, 64, 8);
-  main_delta->history_bytes_max = random.Below(4) * DrawScaled(random, 32, 6);
 }
 
 void DrawDisk(RandomStream& random, WorldOptions* world) {

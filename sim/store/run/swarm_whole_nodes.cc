@@ -41,8 +41,6 @@ void DrawServerSettings(RandomStream& random, ServerSettings* server) {
   server->forward = random.Below(5) != 0;
   server->fan_out = random.Below(8) != 0;
   if (random.Below(2) == 0) server->output_max = 1 << 20;
-  if (random.Below(4) == 0) server->pipeline_max = 1u << random.Below(4);
-  if (random.Below(4) == 0) server->in_flight_max = 1u << random.Below(4);
   // Only a flood reaches this limit, because each client has at most five connections to a node.
   if (random.Below(server->password.empty() ? 16 : 2) == 0) server->clients_max = 48;
   if (random.Below(8) == 0) server->idle_timeout = Seconds(1);
@@ -53,8 +51,10 @@ void DrawServerSettings(RandomStream& random, ServerSettings* server) {
 void MatchClientsAndNodes(RandomStream& random, Scenario* scenario) {
   RespUse& use = scenario->workload.resp;
   if (scenario->node.server.clients_max > 0 && use.logins.numerator > 0) use.logins = {1, 4};
-  // With small buffers a burst would use up the run's events before it has been sent.
-  if (scenario->node.socket_buffer_bytes < NodeOptions().socket_buffer_bytes) use.bursts = {};
+  // With small buffers or thresholds a burst would use up the run's events before it has been sent.
+  if (scenario->node.socket_buffer_bytes < NodeOptions().socket_buffer_bytes ||
+      !scenario->thresholds.empty())
+    use.bursts = {};
   // These faults take only a moment, so at their usual rate they rarely hit a command in progress.
   FaultSpec& faults = scenario->faults;
   if (random.Below(4) == 0) faults["connection_resets"].every = Milliseconds(50);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
@@ -20,11 +21,12 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
   const Instant start = cluster.now();
   RandomStream random = desk.Draw("operator's backup");
   // A page of a backup has 256 objects of one shard.
-  // With tiny queues or internal limits, writing and listing more keys than that would take
+  // With tiny queues or pages, writing and listing more keys than that would take
   // minutes.
   const ShardOptions& shard = *cluster.world().shard;
   const bool has_room = std::min(shard.queue_total_max, shard.queue_per_object_max) >= 256 &&
-                        shard.internal_limit_max >= 256;
+                        !IS_LOWERED(kListingLooks) && !IS_LOWERED(kListedBytes) &&
+                        !IS_LOWERED(kBackupPageObjects);
   const uint32_t count =
       random.Below(3) == 2 && has_room ? 300 * std::min(cluster.world().shards, 2u) : 28;
   TakenBackup backup{{}, KeyBatch::Write(desk, count)};

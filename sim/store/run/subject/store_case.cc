@@ -139,6 +139,17 @@ std::vector<Case::Simplification> StoreCase::Simplifications(const Failure& fail
   const auto set = [&all](void (*change)(Scenario&)) { all.push_back(Changing(change)); };
   set([](Scenario& s) { s.world.shards = 1; });
   set([](Scenario& s) { s.buggify.reset(); });
+  // A failure rarely needs more than a few thresholds, so they are reset in ever smaller groups.
+  std::vector<std::string> names;
+  for (const auto& [name, value] : scenario_.thresholds) names.push_back(name);
+  for (size_t size = names.size(); size > 0; size = (size + 2) / 4) {
+    for (size_t first = 0; first < names.size(); first += size) {
+      all.push_back(Changing([=](Scenario& s) {
+        for (size_t i = first; i < std::min(first + size, names.size()); ++i)
+          s.thresholds.erase(names[i]);
+      }));
+    }
+  }
   if (scenario_.level == Level::kNodes) {
     set([](Scenario& s) { s.node.threads = 1; });
     set([](Scenario& s) { s.node.host_names = false; });

@@ -38,7 +38,7 @@ TEST(ReadQueries, AFullBundleLeavesAtOnce) {
   for (uint64_t i = 0; i <= ReadQueries::kBundledMax; ++i) queries.Ask(n2, {"a", i, EntryId()});
   const auto sent = replica.network.Take<ReadBundle>();
   ASSERT_EQ(sent.size(), 1u);
-  EXPECT_EQ(sent[0].second.queries.size(), ReadQueries::kBundledMax);
+  EXPECT_EQ(sent[0].second.queries.size(), ReadQueries::kBundledMax.value());
 }
 
 }  // namespace

@@ -193,13 +193,14 @@ TEST(Copier, ACopyEndsIfTheDamageIsReportedAfterTheObjectWasDeleted) {
 
 // Has entry 1 of k, and has imported the first piece of entry 5 beside it.
 struct ImportingReplica : BehindReplica {
-  explicit ImportingReplica(uint32_t format = storage::kDataFormat)
-      : BehindReplica(/*has_first=*/true, {.internal_limit_max = 2}) {
+  explicit ImportingReplica(uint32_t format = storage::kDataFormat) {
+    internal_threshold::lowered<HashOfName("kGatheredBytes")> = 128;
     data_format = format;
     copier.Prepare(k(), /*wanted=*/true);
     ReceivePiece({{"b", std::string(200, 'x')}}, /*finished=*/false);
     ReceivePiece({{"c", "3"}}, /*finished=*/false);
   }
+  ~ImportingReplica() { internal_threshold::lowered<HashOfName("kGatheredBytes")> = UINT64_MAX; }
   void ReceivePiece(std::vector<StorageEngine::Change> changes, bool finished) {
     Run(Microseconds(1));
     const auto [donor, query] = Asked();

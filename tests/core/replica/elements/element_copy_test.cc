@@ -174,7 +174,7 @@ RC_GTEST_PROP(ElementCopy, WhatItAppliesIsTheStateOfTheEntry, ()) {
   }
   const EntryId goal = object.newest().Next();
   object.Change("z", "goal");
-  const uint64_t gathered_max = *rc::gen::element<uint64_t>(4, ElementCopy::kGatheredMax);
+  const uint64_t gathered_max = *rc::gen::element<uint64_t>(4, ElementCopy::kGatheredMax.value());
   const auto resume = [&] { return ElementCopy(engine.applied, engine.progress, gathered_max); };
   ElementCopy copy = resume();
   for (int turn = 0; engine.applied < goal; ++turn) {

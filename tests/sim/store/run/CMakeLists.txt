@@ -3,7 +3,7 @@ paxosstore_test(sim_run_test
   LIBRARIES sim_store_run LABELS scenario)
 
 paxosstore_test(sim_run_planted_test
-  SOURCES buggify_test.cc end_phases_test.cc sometimes_test.cc
+  SOURCES buggify_test.cc end_phases_test.cc sometimes_test.cc thresholds_test.cc
   LIBRARIES sim_store_run LABELS scenario)
 
 paxosstore_test(sim_self_test

@@ -50,7 +50,9 @@ class EndPhases : public testing::Test {
   }
   void MakeInventoriesSlow() {
     shard_.inventory_rate = 20;
-    shard_.internal_limit_max = 2;
+    for (const char* name :
+         {"ListingLooks", "StartedRecoveries", "TransferredObjects", "HurriedObjects"})
+      scenario_.thresholds[name] = 2;
   }
 
   Scenario scenario_;

@@ -6,13 +6,20 @@
 #include <string>
 
 #include "core/replica/context/shard_options.h"
+#include "sim/store/run/thresholds.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// Copies of more than 128 bytes are imported, and take many seconds unless a request waits.
+// Copies of more than 128 bytes are imported.
+class WithoutAntiEntropy : public testing::Test {
+  const ScopedThresholds thresholds_{
+      {{"GatheredBytes", 128}, {"OwnPieces", 2}, {"EntriesBehind", 2}}};
+};
+
+// Copies take many seconds unless a request waits.
 WorldOptions SlowRepair() {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
   options.engines_differ = false;
@@ -20,12 +27,11 @@ WorldOptions SlowRepair() {
   *options.shard = {.anti_entropy_every = Seconds(3600),
                     .kept_entries = 0,
                     .copy_piece_bytes = 64,
-                    .copy_bytes_per_second = 500,
-                    .internal_limit_max = 2};
+                    .copy_bytes_per_second = 500};
   return options;
 }
 
-TEST(WithoutAntiEntropy, TwoLaggingReplicasRebuildTheElementsWhileTheThirdStaysAway) {
+TEST_F(WithoutAntiEntropy, TwoLaggingReplicasRebuildTheElementsWhileTheThirdStaysAway) {
   for (const bool both_copy : {false, true}) {
     for (const NodeId reader : {n2, n3}) {
       Cluster cluster(SlowRepair(), 1);
@@ -56,7 +62,7 @@ TEST(WithoutAntiEntropy, TwoLaggingReplicasRebuildTheElementsWhileTheThirdStaysA
   }
 }
 
-TEST(WithoutAntiEntropy, AWaiterGetsAJobWhoseMessagesItsNodeHasMissed) {
+TEST_F(WithoutAntiEntropy, AWaiterGetsAJobWhoseMessagesItsNodeHasMissed) {
   for (const bool keeps_majority : {false, true}) {
     Cluster cluster(SlowRepair(), 1);
     cluster.Ask(n1, "RPUSH k first");
@@ -77,7 +83,7 @@ TEST(WithoutAntiEntropy, AWaiterGetsAJobWhoseMessagesItsNodeHasMissed) {
 }
 
 // The power cut leaves the write pending on both disks that survive it.
-TEST(WithoutAntiEntropy, AReplicaWithAnEmptyDiskServesAnObjectThatIsPendingAtTheOthers) {
+TEST_F(WithoutAntiEntropy, AReplicaWithAnEmptyDiskServesAnObjectThatIsPendingAtTheOthers) {
   Cluster cluster(SlowRepair(), 1);
   cluster.WriteSome("v");
   cluster.BlockOneWay(n1, n3);
