@@ -288,12 +288,24 @@ int CampaignRunner::Execute(std::chrono::seconds shrink_time) {
   return ExitCode(report);
 }
 
+int ListRuns(const CampaignPlan& plan) {
+  if (!plan.seeds.has_value()) return Refuse("--list needs --seeds instead of --time");
+  for (uint64_t task = 0; task < *plan.seeds; ++task) {
+    const uint64_t seed = plan.first_seed + task;
+    absl::PrintF("%s run %s --seed %d%s\n", ShellQuoted(plan.program),
+                 ShellQuoted(ScenarioOfSeed(plan, seed).path), seed,
+                 QuotedArguments(plan.run_flags));
+  }
+  return kPassed;
+}
+
 int Execute(const CampaignFlags& flags, const CommandContext& program) {
   if (const auto code = program.hooks->Begin(CommandHooks::Command::kCampaign)) return *code;
   CampaignPlan plan;
   CampaignHeader header;
   const absl::Status filled = MakePlan(flags, program, &plan, &header);
   if (!filled.ok()) return Refuse(filled);
+  if (flags.list) return ListRuns(plan);
   const auto shrink_time = ParseTimeFlag("--shrink", flags.shrink_time);
   if (!shrink_time.ok()) return Refuse(shrink_time.status());
   return CampaignRunner(flags, program, std::move(plan), std::move(header))

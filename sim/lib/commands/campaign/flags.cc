@@ -133,6 +133,9 @@ void AddOutputOptions(const CliCommand& campaign, CampaignFlags* flags) {
   campaign.Text("--shrink", &flags->shrink_time,
                 "Spend at most this long on shrinking the stored failures; 0s: do not shrink");
   campaign.Flag("--json", &flags->json, "Print the summary as JSON");
+  campaign.Flag("--list", &flags->list,
+                "Run nothing, but print the command for each seed of all shards, as it would run "
+                "without canaries");
 }
 
 }  // namespace

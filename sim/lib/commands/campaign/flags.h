@@ -52,6 +52,7 @@ struct CampaignFlags {
   bool resume = false;
   std::string shrink_time = "60s";
   bool json = false;
+  bool list = false;
   SettingsFlags settings;  // A campaign has no --until.
   bool require_sometimes = false;
   KnownFlags known;
