@@ -188,5 +188,5 @@ class Documents(unittest.TestCase):
 
 if __name__ == "__main__":
     BIN = os.path.dirname(os.path.abspath(sys.argv.pop(1)))
-    os.environ["PATH"] = os.pathsep.join([BIN, os.path.join(os.path.dirname(BIN), "tests"), os.environ["PATH"]])
+    os.environ["PATH"] = os.pathsep.join([BIN, os.path.join(os.path.dirname(BIN), "tests"), f"{ROOT}/sim/lib/mutation", os.environ["PATH"]])
     unittest.main()

@@ -73,7 +73,7 @@ class SetupTest(unittest.TestCase):
 
 class CommandsTest(unittest.TestCase):
     def test_every_script_explains_itself_from_anywhere(self):
-        for script in ["setup", "build", "test", "run", "examples", "cluster", "lint", "package"]:
+        for script in ["setup", "build", "test", "run", "examples", "cluster", "lint", "mutate", "package"]:
             with self.subTest(script=script):
                 said = subprocess.run([os.path.join(ROOT, "tools", script), "--help"], cwd="/", capture_output=True, text=True,
                                       check=False)

@@ -40,13 +40,14 @@ Prometheus and a dashboard for Grafana.")
 
 set(CPACK_DEBIAN_PAXSIM_PACKAGE_NAME libpaxsim-dev)
 set(CPACK_DEBIAN_PAXSIM_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_PAXSIM_PACKAGE_DEPENDS "libabsl-dev, libboost1.81-dev, libboost-context1.81-dev, libgtest-dev, libisal-dev")
-set(CPACK_DEBIAN_PAXSIM_PACKAGE_RECOMMENDS "cmake, g++, librapidcheck-dev, make")
+set(CPACK_DEBIAN_PAXSIM_PACKAGE_DEPENDS "libabsl-dev, libboost1.81-dev, libboost-context1.81-dev, libgtest-dev, libisal-dev, python3")
+set(CPACK_DEBIAN_PAXSIM_PACKAGE_RECOMMENDS "cmake, g++, librapidcheck-dev, make, ninja-build")
 set(CPACK_DEBIAN_PAXSIM_PACKAGE_SUGGESTS "gdb, paxosstore-tools")
 set(CPACK_DEBIAN_PAXSIM_DESCRIPTION "deterministic simulation testing for C and C++
 paxsim runs a distributed system or a storage engine in virtual time, with
 crashes, network partitions and torn writes. A seed repeats each failure.
 
-This package contains the static libraries, the headers and the examples.")
+This package contains the static libraries, the headers, the examples, and
+paxsim-mutate for mutation testing.")
 
 include(CPack)

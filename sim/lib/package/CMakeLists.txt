@@ -65,6 +65,9 @@ include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 install(TARGETS paxsim_archive paxsim_posix_archive paxsim_main_archive ARCHIVE COMPONENT paxsim)
 install(DIRECTORY ../../include/paxsim TYPE INCLUDE COMPONENT paxsim FILES_MATCHING PATTERN *.h)
+install(PROGRAMS ../mutation/paxsim-mutate DESTINATION bin COMPONENT paxsim)
+install(DIRECTORY ../mutation DESTINATION share/paxsim COMPONENT paxsim FILES_MATCHING PATTERN *.py PATTERN switch.*)
+install(FILES ../reports/templates/page.css DESTINATION share/paxsim/reports/templates COMPONENT paxsim)
 
 set(package "${CMAKE_INSTALL_LIBDIR}/cmake/paxsim")
 # The files work under any prefix. INSTALL_PREFIX adds the case that CMake finds /usr/lib through the symbolic link /lib.
