@@ -19,7 +19,7 @@ constexpr auto kWrittenAtOnce = THRESHOLD(kRecoveredBytes, uint64_t{16} << 20);
 // Elements above this total size go into an engine, in pieces of this size. A log entry has to fit
 // into one message, whereas replicas copy from an engine piece by piece.
 constexpr auto kElementBytesAtOnce = THRESHOLD(kRecoveredElementBytes, uint64_t{1} << 20);
-constexpr size_t kCopiedAtOnce = 1 << 20;
+constexpr auto kCopiedAtOnce = THRESHOLD(kCopiedFileBytes, size_t{1} << 20);
 constexpr uint64_t kSegmentBytesMin = 2 << 20;
 
 // Returns the kind of engine that held the object in the old cluster, or else the default kind.
@@ -176,6 +176,7 @@ absl::Status CopyTree(FileSystem& files, const std::string& from, const std::str
   for (;;) {
     ASSIGN_OR_RETURN(const std::string piece, source->Read(kCopiedAtOnce));
     if (piece.empty()) return copy->Sync();
+    (void)CROSSES(kCopiedFileBytes, piece.size() == kCopiedAtOnce.value());
     RETURN_IF_ERROR(copy->Append(piece));
   }
 }

@@ -155,7 +155,7 @@ constexpr Duration kReadRecordEvery = Seconds(1);
 constexpr Duration kSearchKeysEvery = Seconds(1);
 constexpr int64_t kPausePerSearch = 4;
 // A change is cancelled if some member has not paused after this time.
-constexpr Duration kAllPauseWithin = Seconds(5);
+constexpr auto kAllPauseWithin = THRESHOLD(kDeclarationPause, Seconds(5));
 constexpr Duration kAwaitAgreementMax = Seconds(1);
 
 uint32_t ChecksumOfFile(const NodeConfig& config) {

@@ -121,6 +121,11 @@ BAD = {
         ("core/a.cc", "void f() {\n  SOMETIMES_IF(g(1, 2), kSeldum);\n}\n", 2),
         ("tests/a.cc", 'auto bug = BugNamed("kMistake");\n', 1),
     ],
+    "threshold": [
+        ("net/a.cc", "\nconstexpr size_t kSentAtOnce = 256;\n", 2),
+        ("storage/a.cc", "constexpr int kBits = 3, kFew = 16;\nbool b = count <= kFew;\n", 1),
+        ("tools/lint_rules/fixed_limits.txt", "# A reason.\nnet/a.cc kGoneMax\n", 2),
+    ],
     "no-todo": [("net/a.cc", "int a;  // TO" "DO: more\n", 1), ("tools/a.py", "# FIX" "ME\n", 1)],
     "format": [("core/a.cc", "int a;\nint   b ;\n", 2)],
 }

@@ -4,6 +4,7 @@ ALL is what tools/lint runs. To add a rule, write it in one of the files here, a
 tests/tools/lint_test.py; the test fails for a rule that has no case there.
 """
 
-from lint_rules import catalogues, files, formatting, hashed, includes, joined, owners, seam
+from lint_rules import catalogues, files, formatting, hashed, includes, joined, owners, seam, thresholds
 
-ALL = seam.RULES + hashed.RULES + includes.RULES + files.RULES + joined.RULES + catalogues.RULES + owners.RULES + formatting.RULES
+ALL = (seam.RULES + hashed.RULES + includes.RULES + files.RULES + joined.RULES + catalogues.RULES
+       + thresholds.RULES + owners.RULES + formatting.RULES)

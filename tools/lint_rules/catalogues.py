@@ -10,14 +10,15 @@ _CATALOGUES = {
     "core/base/planted_bugs.def": (r"\bPAXOSSTORE_BUG\((\w+)", r'\b(?:PLANTED_BUG|MUTATE)\(\s*(\w+)\b|\b(?:RULE|TRIGGER|STEP)\([^;]*?,\s*(k\w+)\)|\bBugNamed\("(\w+)"\)'),
     "core/base/buggify.def": (r"\bPAXOSSTORE_BUGGIFY\((\w+)", r"\bBUGGIFY\((\w+)\)"),
     "core/base/sometimes.def": (r"\bPAXOSSTORE_SOMETIMES\((\w+)", r"\bSOMETIMES\((\w+)\)|\bSOMETIMES_IF\([^;]*?,\s*(\w+)\);"),
+    "sim/store/run/thresholds.def": (r"\bPAXOSSTORE_(?:THRESHOLD|SETTING)\((\w+)", r"\b(?:THRESHOLD|CROSSES|IS_LOWERED)\(\s*(\w+)"),
 }
 # These headers define the macros, so a match in them is not a use.
-_HEADERS = {"core/base/planted_bug.h", "core/base/buggify.h", "core/base/sometimes.h"}
+_HEADERS = {"core/base/planted_bug.h", "core/base/buggify.h", "core/base/sometimes.h", "core/base/threshold.h"}
 
 
 class Catalogues:
     name = "catalogue"
-    about = "planted bugs, buggify points and rare branches that the code names are in their catalogue, and the other way round"
+    about = "planted bugs, buggify points, thresholds and rare branches that the code names are in their catalogue, and the other way round"
 
     def check(self, tree):
         for catalogue, (entry, use) in _CATALOGUES.items():

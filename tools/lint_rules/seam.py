@@ -109,15 +109,15 @@ class FloatingPoint:
 
 class TestSwitch:
     name = "test-switch"
-    about = "the node and paxosctl cannot switch on a planted bug or a buggify point"
+    about = "the node and paxosctl cannot switch on a planted bug or a buggify point, or lower a threshold"
     _macros = ("core/base/planted_bug.h", "core/base/planted_bug.cc", "core/base/buggify.h", "core/base/sometimes.h",
-               "sim/include/paxsim/runtime/hooks.h")
+               "core/base/threshold.h", "sim/include/paxsim/runtime/hooks.h")
 
     def check(self, tree):
         for path in tree.cpp(*SEAM, "net", "tools/paxosctl", "tools/paxosstored"):
             for number, line in tree.lines(path) if path not in self._macros else ():
-                if use := re.search(r"internal_(planted_bug|buggify|sometimes)", line):
-                    yield Finding(path, number, self.name, f"uses {use[0]}", "use only PLANTED_BUG, BUGGIFY and SOMETIMES")
+                if use := re.search(r"internal_(planted_bug|buggify|sometimes|threshold)", line):
+                    yield Finding(path, number, self.name, f"uses {use[0]}", "use only PLANTED_BUG, BUGGIFY, THRESHOLD and SOMETIMES")
 
 
 RULES = [ForbiddenInclude(), ForbiddenCall(), FloatingPoint(), TestSwitch()]
