@@ -26,6 +26,9 @@ namespace paxsim {
 
 enum class Verdict : uint8_t { kLinearizable, kViolation, kUndecided };
 
+// The name of the failure of a simulated run whose history is too hard to check.
+inline constexpr char kHistoryUndecided[] = "linearizability is undecided";
+
 // The resource that a linearizability search ran out of when its verdict is undecided.
 enum class Shortage : uint8_t {
   kBudget,
@@ -43,15 +46,16 @@ struct SearchResult {
   // The largest limit on the situations kept per event (SweepOptions::width) that the search
   // needed.
   size_t width = 0;
-  // How much of the budget was used, in situations checked.
+  // How much of the budget was used.
   uint64_t spent = 0;
   // The resource that the search ran out of, if the verdict is kUndecided.
   Shortage shortage = Shortage::kBudget;
 };
 
-// Decides whether the history in `steps` is linearizable. `budget` limits the number of situations
-// (candidate states) that are checked. The verdict is undecided if the budget runs out, or if more
-// than OpenSet::kSlots answered operations are in progress at once.
+// Decides whether the history in `steps` is linearizable. `budget` limits the work, which is
+// counted and not timed. Checking one situation costs one unit, and the transitions and comparisons
+// that it needs are charged too, so a unit takes about a microsecond. The verdict is undecided if
+// the budget runs out, or if more than OpenSet::kSlots answered operations are in progress at once.
 SearchResult SearchLinearization(Steps& steps, uint64_t budget);
 
 // While this object exists, all searches of this thread call `stop` regularly, and end undecided
@@ -84,7 +88,7 @@ struct SweepOptions {
 struct SweepResult {
   Verdict verdict = Verdict::kUndecided;
   uint32_t culprit = 0;
-  uint64_t spent = 0;  // how much of the budget was used, in situations checked
+  uint64_t spent = 0;  // how much of the budget was used
   // Whether the verdict is kUndecided only for lack of SweepOptions::width.
   bool too_narrow = false;
 };

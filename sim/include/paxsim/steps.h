@@ -75,6 +75,9 @@ class Steps {
   virtual StateId After(StateId from, uint32_t operation) = 0;
   // Returns true if the stored states take too much memory. The search then ends undecided.
   virtual bool IsFull() const { return false; }
+  // Returns how much of the search's budget all calls of After have cost so far, in addition to
+  // what the search charges for each call. Override it if one call can take many microseconds.
+  virtual uint64_t ExtraCost() const { return 0; }
 };
 
 // Finds the answers that would have been legal in place of the wrong answer of a history.

@@ -95,6 +95,8 @@ class PartSteps : public Steps {
   StateId After(StateId from, uint32_t i) override {
     return whole_.After(from, pieces_[i].operation);
   }
+  bool IsFull() const override { return whole_.IsFull(); }
+  uint64_t ExtraCost() const override { return whole_.ExtraCost(); }
 
  private:
   Steps& whole_;

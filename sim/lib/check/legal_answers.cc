@@ -45,6 +45,7 @@ class CorrectedSteps : public Steps {
     return answer_ != nullptr && at->second.answer == *answer_ ? at->second.after : kMismatch;
   }
   bool IsFull() const override { return whole_.IsFull(); }
+  uint64_t ExtraCost() const override { return whole_.ExtraCost(); }
 
  private:
   Steps& whole_;

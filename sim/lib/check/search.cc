@@ -56,7 +56,10 @@ bool Usefulness::IsUseful(uint32_t operation, uint64_t event) const {
   return until != wanted_until_.end() && until->second > event;
 }
 
-constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep, in situations
+constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep
+// The work of one situation has no bound, so it is counted in comparisons of two situations. These
+// are the prices of one unit of the budget, and of one call of Steps::After.
+constexpr uint64_t kComparisonsPerUnit = 256, kComparisonsPerTransition = 16;
 
 thread_local std::function<bool()> stop_searches;
 
@@ -113,10 +116,14 @@ class Search {
   void Keep(Standing standing, Frontier* kept) {
     if (kept->Add(std::move(standing)) && budget_ > 0) --budget_;
   }
+  Steps::StateId After(Steps::StateId from, uint32_t index);
+  // Takes work from the budget. `comparisons` is in the unit of kComparisonsPerUnit.
+  void Charge(uint64_t comparisons);
 
   Steps& steps_;
   const SweepOptions& options_;
   uint64_t budget_;
+  uint64_t unpaid_ = 0;  // the comparisons that do not yet amount to a unit of the budget
   // The traits of each operation, indexed like the operations.
   std::vector<StepTraits> traits_;
   const Usefulness usefulness_;
@@ -146,6 +153,19 @@ Search::Search(Steps& steps, const SweepOptions& options)
   for (const Steps::StateId state : options.first) {
     standings_.emplace_back().state = state;
   }
+}
+
+Steps::StateId Search::After(Steps::StateId from, uint32_t index) {
+  const uint64_t cost_before = steps_.ExtraCost();
+  const Steps::StateId after = steps_.After(from, index);
+  Charge(kComparisonsPerTransition + (steps_.ExtraCost() - cost_before) * kComparisonsPerUnit);
+  return after;
+}
+
+void Search::Charge(uint64_t comparisons) {
+  unpaid_ += comparisons;
+  budget_ -= std::min(budget_, unpaid_ / kComparisonsPerUnit);
+  unpaid_ %= kComparisonsPerUnit;
 }
 
 // Returns the starts and ends of the operations in order. Leaves out operations that are
@@ -202,7 +222,7 @@ bool Search::Begin(uint32_t index) {
   Open(index, slot);
   const bool writes = traits_[index].writes;
   for (Standing& standing : standings_) {
-    const bool agrees = !writes && steps_.After(standing.state, index) == standing.state;
+    const bool agrees = !writes && After(standing.state, index) == standing.state;
     if (!agrees) standing.must.Insert(slot);
     if (writes) standing.may.Insert(slot);
   }
@@ -242,6 +262,7 @@ void Search::ForgetCrowds() {
     for (const uint32_t i : kept) moved.used.push_back(standing.Used(i));
     frontier.Add(std::move(moved));
   }
+  Charge(frontier.TakeComparisons());
   standings_ = frontier.Take();
   std::vector<Crowd> crowds;
   crowd_of_kind_.clear();
@@ -258,7 +279,7 @@ void Search::ForgetCrowds() {
 bool Search::Settle(Standing* standing) {
   bool seen = false;
   (standing->must & readers_).ForEach([&](uint32_t slot) {
-    if (steps_.After(standing->state, open_[slot]) != standing->state) return;
+    if (After(standing->state, open_[slot]) != standing->state) return;
     standing->must.Erase(slot);
     seen = true;
   });
@@ -266,7 +287,7 @@ bool Search::Settle(Standing* standing) {
 }
 
 bool Search::Do(uint32_t index, Standing* to, bool* seen) {
-  const Steps::StateId after = steps_.After(to->state, index);
+  const Steps::StateId after = After(to->state, index);
   if (after == Steps::kMismatch) return false;
   to->state = after;
   if (traits_[index].blind()) to->must = to->must - always_;
@@ -345,7 +366,7 @@ bool Search::End(uint32_t index) {
   }
   if (!waiting) {
     Close(slot);
-    return true;
+    return budget_ > 0;
   }
   for (Standing& standing : standings_) {
     const bool owed = standing.must.Has(slot);
@@ -365,6 +386,7 @@ bool Search::End(uint32_t index) {
     if (!CanStillMake(from, wanted)) continue;
     --budget_;
     Continue(from, detours.idle[i], slot, &detours, &kept);
+    Charge(detours.standings.TakeComparisons() + kept.TakeComparisons());
     if (steps_.IsFull() || IsSearchInterrupted()) budget_ = 0;
   }
   Close(slot);

@@ -7,7 +7,8 @@
 namespace paxsim {
 namespace {
 
-constexpr uint64_t kSearchBudget = 200'000'000;
+// One search with this budget takes seconds, far less than the time after which a run is a hang.
+constexpr uint64_t kSearchBudget = 20'000'000;
 constexpr size_t kDerivationStepsMax = 2'000'000;
 
 }  // namespace
@@ -58,20 +59,20 @@ void HistoryBase::Check(Judge& judge, Trace* trace) {
   const std::string prefix = name_.empty() ? "" : name_ + ": ";
   traits_.clear();
   SearchResult result = SearchLinearization(*this, kSearchBudget);
-  if (result.verdict == Verdict::kLinearizable) return;
   // Exact traits take time to find, but they decide hard histories and make the evidence much
   // shorter.
-  DeriveTraits();
+  if (result.verdict != Verdict::kLinearizable) DeriveTraits();
   if (result.verdict == Verdict::kUndecided && !traits_.empty())
     result = SearchLinearization(*this, kSearchBudget);
-  if (result.verdict == Verdict::kLinearizable) return;
-  if (result.verdict == Verdict::kUndecided) {
-    return judge.Fail("linearizability is undecided",
-                      prefix + "the search ran out of " + std::string(ToString(result.shortage)) +
+  Tally& tally = judge.tally("linearizability");
+  if (tally.ExemptIf(result.verdict == Verdict::kUndecided, "undecided")) {
+    return judge.Fail(kHistoryUndecided,
+                      prefix + std::string(ToString(result.shortage)) +
                           "\nUse fewer clients or one history for each key, give the operation an "
-                          "IsRead(), and call "
-                          "Client::Refused for requests that had no effect.");
+                          "IsRead(), and call Client::Refused for requests that had no effect.");
   }
+  tally.Judged();
+  if (result.verdict == Verdict::kLinearizable) return;
   const WrongPart part = FindWrongPart(*this, kSearchBudget);
   Evidence evidence;
   for (const StateId state : part.before)

@@ -123,8 +123,16 @@ void ScenarioRun::CheckLinearizability() {
     const std::vector<Operation>& operations = history_->of(object);
     CheckOptions options;
     options.always_search = searches && operations.size() <= kSearchOperationsMax;
-    if (const std::optional<std::string> violation = FindViolation(operations, options))
-      judge().Fail("linearizability", ObjectNames(scenario_.workload)[object] + ": " + *violation);
+    if (operations.empty()) continue;
+    const HistoryVerdict decided = DecideHistory(operations, options);
+    const bool undecided = decided.verdict == Verdict::kUndecided;
+    Tally& tally = judge().tally("linearizability");
+    if (!tally.ExemptIf(undecided, "undecided")) tally.Judged();
+    if (decided.verdict == Verdict::kLinearizable) continue;
+    // If the scenario allows a violation, either verdict would do.
+    if (undecided && std::ranges::count(scenario_.may_fail, "linearizability") > 0) continue;
+    judge().Fail(undecided ? kHistoryUndecided : "linearizability",
+                 ObjectNames(scenario_.workload)[object] + ": " + decided.why);
   }
 }
 

@@ -45,6 +45,29 @@ TEST(History, OnlyAnUnknownWriteMayOrMayNotTakeEffect) {
   EXPECT_EQ(WriteAndRead(refused, 0), "");
 }
 
+// The model of a counter to which each operation adds a number.
+struct RunningSum {
+  int Apply(const int& amount) { return sum += amount; }
+  auto operator<=>(const RunningSum&) const = default;
+  int sum = 0;
+};
+
+// No subset of even numbers has an odd sum. The search meets few states, but countless ways to
+// each.
+TEST(History, AHistoryThatIsTooHardIsUndecided) {
+  EXPECT_THAT(FailureOf([](Sim& sim) {
+                sim.Nodes(1, [](Node&) {});
+                auto& history = sim.Linearizable<RunningSum>();
+                sim.Do(sim.AddClient(), [&](Client& client) {
+                  for (int i = 1; i <= 40; ++i)
+                    history.Record(client, 2 * i, [] { return std::nullopt; });
+                  history.Record(client, 0, [] { return 801; });
+                });
+                sim.Run();
+              }),
+              testing::StartsWith("linearizability is undecided"));
+}
+
 TEST(History, AnOperationAfterTheRunIsCheckedToo) {
   EXPECT_THAT(FailureOf([](Sim& sim) {
                 sim.Nodes(1, [](Node&) {});

@@ -126,6 +126,7 @@ class Frontier {
   bool Add(Standing standing) {
     uint32_t& chain = heads_[standing.state];
     for (uint32_t at = chain; at != 0; at = next_[at - 1]) {
+      ++comparisons_;
       if (all_[at - 1].AsGoodAs(standing)) return false;
     }
     all_.push_back(std::move(standing));
@@ -141,8 +142,11 @@ class Frontier {
     heads_.clear();
     return std::exchange(all_, {});
   }
+  // Returns the number of pairs of situations that Add has compared since the last call.
+  uint64_t TakeComparisons() { return std::exchange(comparisons_, 0); }
 
  private:
+  uint64_t comparisons_ = 0;
   std::vector<Standing> all_;
   // Links the situations that have the same state: next_[i] is 1 + the index in `all_` of the
   // previous such situation, or 0 if there is none.

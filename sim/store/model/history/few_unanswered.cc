@@ -36,6 +36,8 @@ class Guess {
   // Returns the end of the first answer that no order explains, kNever if all answers are
   // explained, or 0 if the search is undecided.
   uint64_t Explained() {
+    budget_ -= std::min<uint64_t>(budget_, operations_.size());
+    if (budget_ == 0) return 0;
     std::vector<Operation> used;
     for (size_t i = 0; i < operations_.size(); ++i) {
       if (used_[i]) used.push_back(operations_[i]);

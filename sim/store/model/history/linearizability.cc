@@ -111,13 +111,6 @@ HistoryVerdict DecideHistory(const std::vector<Operation>& operations,
   return {result.verdict, kBySearch, Explain(operations, result) + hint};
 }
 
-std::optional<std::string> FindViolation(const std::vector<Operation>& operations,
-                                         const CheckOptions& options) {
-  HistoryVerdict decided = DecideHistory(operations, options);
-  if (decided.verdict == Verdict::kLinearizable) return std::nullopt;
-  return std::move(decided.why);
-}
-
 Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget) {
   constexpr size_t kStatesMax = 4;
   StateTable table(operations);

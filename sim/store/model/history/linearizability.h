@@ -8,7 +8,6 @@
 #include <paxsim/search.h>
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,13 +40,8 @@ struct HistoryVerdict {
 // Decides whether a history is linearizable. `operations` are those of one object, sorted by start.
 HistoryVerdict DecideHistory(const std::vector<Operation>& operations, const CheckOptions& options);
 
-// Returns an explanation of why `operations` are not linearizable, or nullopt if they are. A
-// history that DecideHistory cannot decide counts as a violation.
-std::optional<std::string> FindViolation(const std::vector<Operation>& operations,
-                                         const CheckOptions& options);
-
 // Searches for a linearization of `operations` without using versions or the log. `budget` limits
-// the number of search states that are checked.
+// the work (search.h).
 SearchResult SearchHistory(const std::vector<Operation>& operations, uint64_t budget);
 
 // Returns a few operations that show why a history is not linearizable. `operations` are those of

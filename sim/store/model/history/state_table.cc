@@ -97,7 +97,10 @@ StateTable::StateId StateTable::Intern(reference::Possibilities state) {
   const auto [it, added] = ids_.try_emplace(std::move(state), static_cast<StateId>(states_.size()));
   if (!added) return it->second;
   states_.push_back(&it->first);
-  for (const reference::State& one : it->first.states) bytes_ += reference::BytesOf(one);
+  uint64_t bytes = 0;
+  for (const reference::State& one : it->first.states) bytes += reference::BytesOf(one);
+  bytes_ += bytes;
+  prices_.push_back(1 + bytes / it->first.states.size() / 1024);
   return it->second;
 }
 
@@ -113,8 +116,11 @@ Span StateTable::SpanOf(uint32_t operation) const {
 StateTable::StateId StateTable::After(StateId from, uint32_t operation) {
   const uint64_t key = (uint64_t{from} << 32) | operation;
   if (const auto it = after_.find(key); it != after_.end()) return it->second;
+  if (undecidable_) return kMismatch;
   reference::Possibilities state = *states_[from];
-  const reference::Fit fit = Apply(StepOf(operations_[operation]), &state);
+  uint64_t executions = 0;
+  const reference::Fit fit = Apply(StepOf(operations_[operation]), &state, &executions);
+  cost_ += executions * prices_[from];
   undecidable_ = undecidable_ || fit == reference::Fit::kUndecidable;
   const StateId result = fit == reference::Fit::kFits ? Intern(std::move(state)) : kMismatch;
   after_.emplace(key, result);

@@ -29,6 +29,7 @@ class StateTable : public Steps {
   StepTraits TraitsOf(uint32_t operation) const override { return traits_[operation]; }
   StateId After(StateId from, uint32_t operation) override;
   bool IsFull() const override;
+  uint64_t ExtraCost() const override { return cost_; }
 
   const reference::Possibilities& StateOf(StateId state) const { return *states_[state]; }
   // Returns the replies that would have been legal for the operation `culprit`.
@@ -41,6 +42,9 @@ class StateTable : public Steps {
   const std::vector<Operation>& operations_;
   const uint64_t bytes_max_;
   uint64_t bytes_ = 0;
+  uint64_t cost_ = 0;
+  // For each StateId, what one execution of the model on it costs of the search's budget.
+  std::vector<uint64_t> prices_;
   // the properties of each operation that the search uses, by index
   std::vector<StepTraits> traits_;
   // True if some operation had more possible outcomes than the reference model can enumerate.

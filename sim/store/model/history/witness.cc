@@ -20,6 +20,9 @@ uint64_t LeastEnd(const HintedVersion& version, size_t logged_done) {
 
 class Witness {
  public:
+  // The witness gives up once it has used up `*budget`, in executions of the reference model.
+  explicit Witness(uint64_t* budget) : budget_(budget) {}
+
   bool PlaceVersion(const HintedVersion& version);
   // Describes the operation at which PlaceVersion has failed.
   std::string Obstacle() const;
@@ -31,10 +34,12 @@ class Witness {
   bool PlaceNext(const Operation& next);
   bool PlaceNameless(HintedVersion& version);
   bool FitsHere(const Operation& operation);
+  bool Fits(const reference::Step& step, reference::Possibilities* state);
   // Appends `operation` to the order. Returns false if it was not done, or if an operation that
   // started after its end is already placed.
   bool Place(const Operation& operation);
 
+  uint64_t* budget_;
   reference::Possibilities state_;
   const Operation* stuck_at_ = nullptr;
   uint64_t latest_start_ = 0;  // the latest start among the placed operations
@@ -46,9 +51,16 @@ bool Witness::Place(const Operation& operation) {
   return true;
 }
 
+bool Witness::Fits(const reference::Step& step, reference::Possibilities* state) {
+  uint64_t executions = 0;
+  const bool fits = *budget_ > 0 && Apply(step, state, &executions) == reference::Fit::kFits;
+  *budget_ -= std::min(*budget_, executions);
+  return fits;
+}
+
 bool Witness::FitsHere(const Operation& operation) {
   reference::Possibilities copy = state_;
-  return Replay(operation, copy) && copy == state_;
+  return Fits(StepOf(operation), &copy) && copy == state_;
 }
 
 // Places every loose operation (one whose position the log does not give) that fits here, as early
@@ -70,7 +82,7 @@ bool Witness::PlaceNext(const Operation& next) {
   reference::Step step = StepOf(next);
   if (step.replies == nullptr && !next.logged_replies.empty()) step.replies = &next.logged_replies;
   reference::Possibilities after = state_;
-  if (Apply(step, &after) != reference::Fit::kFits || !Place(next)) return false;
+  if (!Fits(step, &after) || !Place(next)) return false;
   state_ = std::move(after);
   return true;
 }
@@ -140,10 +152,11 @@ std::string Witness::Obstacle() const {
 }  // namespace
 
 bool ProvenByWitness(const std::vector<Operation>& operations, std::string* obstacle) {
-  Witness witness;
+  uint64_t budget = 2'000'000 + 1000 * operations.size();
+  Witness witness(&budget);
   for (const HintedVersion& version : SortByHints(operations)) {
     if (witness.PlaceVersion(version)) continue;
-    if (obstacle != nullptr) *obstacle = witness.Obstacle();
+    if (obstacle != nullptr && budget > 0) *obstacle = witness.Obstacle();
     return false;
   }
   return true;

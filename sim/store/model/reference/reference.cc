@@ -64,7 +64,7 @@ std::vector<const model::Reply*> ItemsInOrder(const model::Reply& reply, Kind ki
 
 bool operator<(const Possibilities& a, const Possibilities& b) { return a.states < b.states; }
 
-Fit Apply(const Step& step, Possibilities* object) {
+Fit Apply(const Step& step, Possibilities* object, uint64_t* executions) {
   if (step.replies != nullptr && step.replies->size() != step.commands.size()) {
     return Fit::kContradicts;
   }
@@ -74,6 +74,7 @@ Fit Apply(const Step& step, Possibilities* object) {
     Choices choices;
     do {
       Execution execution{before, step.time, choices};
+      if (executions != nullptr) ++*executions;
       if (ExecuteAll(step, &execution)) after.push_back(std::move(execution.state));
       if (execution.undecidable || --left == 0) return Fit::kUndecidable;
     } while (choices.Next());

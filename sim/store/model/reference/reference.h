@@ -61,8 +61,8 @@ enum class Fit : uint8_t {
 
 // Executes the commands of `step` in each possible state in `*object`, and checks their replies. If
 // the result is kFits, `*object` becomes the set of states that are possible afterwards; otherwise
-// it is unchanged.
-Fit Apply(const Step& step, Possibilities* object);
+// it is unchanged. If `executions` is not null, it is incremented for each state and choice tried.
+Fit Apply(const Step& step, Possibilities* object, uint64_t* executions = nullptr);
 // Returns one correct list of replies to `step`, for the error message about wrong replies.
 std::vector<model::Reply> RightReplies(const Step& step, const Possibilities& object);
 

@@ -211,10 +211,10 @@ TEST_P(MutatedHistories, AreRejectedExactlyWhereTheNaiveTwinRejects) {
       accepted += expected ? 1 : 0;
       CheckOptions options;
       options.always_search = seed % 2 == 0;
-      const std::optional<std::string> violation = FindViolation(operations, options);
-      ASSERT_EQ(violation.has_value(), !expected)
+      const HistoryVerdict decided = DecideHistory(operations, options);
+      ASSERT_EQ(decided.verdict, expected ? Verdict::kLinearizable : Verdict::kViolation)
           << kind.name << " " << seed << "\n"
-          << TextOf(operations) << violation.value_or("accepted");
+          << TextOf(operations) << decided.why;
     }
     const size_t few = kHistories / 50;
     EXPECT_GE(accepted, mutation.accepts ? few : 0) << kind.name;

@@ -50,7 +50,7 @@ TEST(NarrowedHistory, DoesNotUseAWriteThatBeganTooLate) {
   history.Ok("HGET h a", Reply::Null(), {3, 4}, 1);
   history.Unknown("HDEL h a", 5);
   EXPECT_FALSE(ProvenByNarrowing(history.Build()));
-  EXPECT_NE(FindViolation(history.Build(), {}), std::nullopt);
+  EXPECT_EQ(DecideHistory(history.Build(), {}).verdict, Verdict::kViolation);
 }
 
 TEST(NarrowedHistory, IsNoneIfTheVersionsContradictRealTime) {

@@ -102,17 +102,16 @@ TEST(Linearizability, FallsBackToTheSearchWhenTheHintsAreWrong) {
   At(history.Ok("SET k a", Reply::Ok(), {1, 2}, 2), 2);
   At(history.Ok("SET k b", Reply::Ok(), {3, 4}, 1), 1);
   history.Ok("GET k", Reply::Bulk("b"), {5, 6}, 1);
-  EXPECT_EQ(FindViolation(history.Build(), {}), std::nullopt);
+  EXPECT_EQ(DecideHistory(history.Build(), {}).verdict, Verdict::kLinearizable);
 }
 
 TEST(Linearizability, ExplainsAViolationByTheOperationsAroundIt) {
   HistoryBuilder history;
   At(history.Ok("SET k a", Reply::Ok(), {1, 2}, 1), 1);
   history.Ok("GET k", Reply::Null(), {3, 4}, 0);
-  const std::optional<std::string> violation = FindViolation(history.Build(), {});
-  ASSERT_TRUE(violation.has_value());
-  EXPECT_NE(violation->find("get k -> (nil) @0"), std::string::npos) << *violation;
-  EXPECT_NE(violation->find("set k a -> OK @1"), std::string::npos) << *violation;
+  const std::string why = DecideHistory(history.Build(), {}).why;
+  EXPECT_NE(why.find("get k -> (nil) @0"), std::string::npos) << why;
+  EXPECT_NE(why.find("set k a -> OK @1"), std::string::npos) << why;
 }
 
 TEST(Linearizability, NamesTheLayerThatDecided) {
@@ -130,7 +129,6 @@ TEST(Linearizability, NamesTheLayerThatDecided) {
   const HistoryVerdict wrong = DecideHistory(history.Build(), options);
   EXPECT_EQ(wrong.verdict, Verdict::kViolation);
   EXPECT_EQ(wrong.layer, "search");
-  EXPECT_EQ(wrong.why, FindViolation(history.Build(), options));
 }
 
 TEST(Sequential, KnowsWhatMayGiveAKeyAnExpiry) {
@@ -149,15 +147,25 @@ TEST(Sequential, KnowsWhatMayGiveAKeyAnExpiry) {
   }
 }
 
-TEST(Linearizability, UndecidedIsAViolation) {
+TEST(Linearizability, IsUndecidedWhenTheBudgetRunsOut) {
   HistoryBuilder history;
   for (uint64_t i = 1; i <= 10; ++i) history.Unknown("APPEND k " + std::to_string(i), i);
   history.Ok("GET k", Reply::Bulk("9876543210"), {20, 21}, 1);
   CheckOptions options;
   options.search_budget = 1000;
-  const std::optional<std::string> violation = FindViolation(history.Build(), options);
-  ASSERT_TRUE(violation.has_value());
-  EXPECT_NE(violation->find("undecided"), std::string::npos) << *violation;
+  EXPECT_EQ(DecideHistory(history.Build(), options).verdict, Verdict::kUndecided);
+}
+
+TEST(Linearizability, LargeStatesCostMoreOfTheBudget) {
+  const auto verdict = [](size_t bytes) {
+    HistoryBuilder history;
+    history.Ok("SET k " + std::string(bytes, 'v'), Reply::Ok(), {1, 2}, 1);
+    for (uint64_t i = 3; i <= 6; ++i) history.Unknown("APPEND k " + std::to_string(i), i);
+    history.Ok("STRLEN k", Reply::Integer(0), {20, 21}, 1);
+    return SearchHistory(history.Build(), 10'000).verdict;
+  };
+  EXPECT_EQ(verdict(1), Verdict::kViolation);
+  EXPECT_EQ(verdict(100'000), Verdict::kUndecided);
 }
 
 TEST(History, FindsAnOperationByItsRequest) {

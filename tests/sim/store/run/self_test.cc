@@ -54,7 +54,7 @@ TEST(Self, ACheckerThatSkipsReadsLetsAStaleReadPass) {
     history.Ok("SET k a", model::Reply::Ok(), {0, 10}, 1);
     history.Ok("SET k b", model::Reply::Ok(), {20, 30}, 2);
     history.Ok("GET k", model::Reply::Bulk("a"), {40, 50}, 1);
-    return FindViolation(history.Build(), {}).has_value();
+    return DecideHistory(history.Build(), {}).verdict == Verdict::kViolation;
   }));
 }
 
