@@ -2,24 +2,24 @@
 //
 // Errors are sticky. After the first one, all keys appear to be missing, changes have no effect,
 // and the error becomes the reply. So a command that reads before it writes needs no error checks.
+// It must check all of its arguments before it returns an error of its data.
 #ifndef PAXOSSTORE_SIM_STORE_MODEL_REFERENCE_CALL_H_
 #define PAXOSSTORE_SIM_STORE_MODEL_REFERENCE_CALL_H_
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <variant>
 
-#include "core/model/reply.h"
 #include "sim/store/model/reference/choices.h"
+#include "sim/store/model/reference/replies.h"
 #include "sim/store/model/reference/state.h"
 #include "sim/store/model/reference/time_bounds.h"
 
 namespace paxosstore::sim::reference {
-
-using model::Reply;
 
 // The state that the commands of one request share while the model executes them. There is one
 // Execution for each combination of nondeterministic choices.
@@ -28,13 +28,19 @@ struct Execution {
   const TimeBounds& time;
   Choices& choices;
   Set alive = {};  // the keys that this execution has decided are not expired
-  // True if the model does not support one of the commands, or its arguments.
+  // True if the model does not know one of the commands or scripts.
   bool unknown_form = false;
   bool undecidable = false;  // True if a command has too many possible effects to enumerate.
 };
 
 // Parses `text` as a 64-bit integer in canonical decimal form. Returns nullopt for any other text.
 std::optional<int64_t> ToInteger(std::string_view text);
+// Parses a number without a sign, such as a cursor. Leading zeros are allowed.
+std::optional<uint64_t> ToUnsigned(std::string_view text);
+// Parses a `double` or `long double`. Returns nullopt for NaN, and for what the type cannot hold.
+template <typename Real>
+std::optional<Real> ToReal(const std::string& text);
+std::string InLowerCase(std::string text);
 
 class Call {
  public:
@@ -45,19 +51,24 @@ class Call {
 
   // Returns the number of arguments, not counting the name of the command.
   size_t size() const { return args_.size(); }
-  // Returns the argument at `index`. If it is missing, marks the command as unsupported, because
-  // simulated clients make no syntax errors.
+  // Returns the argument at `index`. If it is missing, the command is malformed.
   const std::string& operator[](size_t index);
   std::span<const std::string> From(size_t index) const;
-  // Returns the argument at `index` as an integer. Marks the command as unsupported if it is not
-  // one.
-  int64_t Integer(size_t index);
+  // Returns the argument at `index` as an integer. If it is none between `min` and `max`, the
+  // command is malformed, and the result is some number in that range.
+  int64_t Integer(size_t index, int64_t min = INT64_MIN, int64_t max = INT64_MAX);
+  // Returns the one of the lower-case `words` that the argument at `index` equals, ignoring case.
+  // If there is none, the command is malformed, and the result is the first word.
+  std::string_view Keyword(size_t index, std::initializer_list<std::string_view> words);
   // Returns true and advances `*index` if the argument at `*index` equals `option`, ignoring case.
   // `option` must be in lower case.
   bool Take(size_t* index, std::string_view option) const;
-  // Marks the command as unsupported by the model unless `known` is true. Call it before any early
-  // return that depends on the state of keys.
-  void Require(bool known) { execution_.unknown_form |= !known; }
+  // Declares the command malformed unless `valid` is true, and returns `valid`. A malformed command
+  // has no effect and may reply with any error, because the order of the checks is not specified.
+  bool Require(bool valid);
+  // Returns true if `key` is missing and the client got no error. Some commands may then reply
+  // without checking their other arguments.
+  bool SkipsChecks(const std::string& key);
 
   // Returns the entry of `key`, or null if the key is missing. An expired key is removed. If the
   // key may or may not have expired, the model explores both cases.
@@ -88,7 +99,7 @@ class Call {
     return std::get<T>(error_.has_value() ? discarded_ = T() : Unshare(key));
   }
   // Sets `key` to `value` with the expiry time `deadline`, replacing any old value and expiry time.
-  void Put(const std::string& key, Value value, std::optional<Deadline> deadline = {});
+  void Put(const std::string& key, Value value, std::optional<TimeRange> deadline = {});
   // Removes `key`. Returns false if the key was missing.
   bool Erase(const std::string& key);
 
@@ -101,11 +112,15 @@ class Call {
   // Makes `text` the error of the command, unless it has one already. Returns the error.
   Reply Fail(std::string text);
   const std::optional<Reply>& error() const { return error_; }
-  void ClearError() { error_.reset(); }
+  bool failed() const { return error_.has_value(); }
+  // Forgets an error of the data. A malformed command stays malformed.
+  void ClearError();
 
   // Returns the reply that the client got, or null if it got none. A command with several correct
   // replies uses it to select the outcome that really happened.
   const Reply* seen() const { return seen_; }
+  // Returns true if the client got a reply that is not an error.
+  bool saw_success() const { return seen_ != nullptr && seen_->kind != Reply::Kind::kError; }
   Execution& execution() { return execution_; }
 
  private:

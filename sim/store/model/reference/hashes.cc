@@ -35,10 +35,16 @@ Reply Hgetall(Call& call) {
 }
 
 Reply Hset(Call& call) {
+  call.Require(call.size() % 2 == 1);
   Hash& hash = call.Edit<Hash>(call[0]);
   const size_t before = hash.size();
   for (size_t i = 1; i < call.size(); i += 2) hash[call[i]] = call[i + 1];
   return Count(hash.size() - before);
+}
+
+Reply Hmset(Call& call) {
+  Hset(call);
+  return Reply::Ok();
 }
 
 Reply Hsetnx(Call& call) {
@@ -49,6 +55,13 @@ Reply Hincrby(Call& call) {
   const int64_t amount = call.Integer(2);
   std::string& value = call.Edit<Hash>(call[0]).emplace(call[1], "0").first->second;
   return AddToInteger(call, &value, amount, "ERR hash value is not an integer");
+}
+
+Reply Hincrbyfloat(Call& call) {
+  const Reply old = Hget(call);
+  const std::string sum = SumOfFractions(call, old == Reply::Null() ? "0" : old.text, 2,
+                                         "ERR hash value is not a float");
+  return Reply::Bulk(call.Edit<Hash>(call[0])[call[1]] = sum);
 }
 
 Reply Hdel(Call& call) {
@@ -86,6 +99,8 @@ std::span<const CommandRow> HashCommands() {
       {"hdel", kWrites, 2, CommandRow::kAny, Hdel},
       {"hkeys", kReads, 1, 1, FieldsOrValues<false>},
       {"hvals", kReads, 1, 1, FieldsOrValues<true>},
+      {"hmset", kWrites, 3, CommandRow::kAny, Hmset},
+      {"hincrbyfloat", kWrites, 3, 3, Hincrbyfloat},
   };
   return kRows;
 }

@@ -1,6 +1,5 @@
 // The commands for lists.
 #include <algorithm>
-#include <cstdlib>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,6 +37,7 @@ Reply Llen(Call& call) { return Count(call.Get<List>(call[0]).size()); }
 Reply Lrange(Call& call) { return Reply::Array(AsBulks(PartOfList(call))); }
 
 Reply Lindex(Call& call) {
+  if (call.SkipsChecks(call[0])) return Reply::Null();
   const List& list = call.Get<List>(call[0]);
   const std::optional<size_t> place = PlaceOf(list, call.Integer(1));
   return place.has_value() ? Reply::Bulk(list[*place]) : Reply::Null();
@@ -50,21 +50,26 @@ Reply Push(Call& call) {
   return Count(list.size());
 }
 
-template <Side kSide>
-Reply Pop(Call& call) {
-  List& list = call.Edit<List>(call[0]);
-  if (call.size() == 1) return list.empty() ? Reply::Null() : Reply::Bulk(PopOne(list, kSide));
-  const int64_t count = call.Integer(1);
-  call.Require(count >= 0);
-  if (list.empty()) return Reply::NullArray();
+std::vector<Reply> PopElements(Call& call, const std::string& key, bool right, int64_t count) {
+  List& list = call.Edit<List>(key);
   List popped;
-  while (std::ssize(popped) < count && !list.empty()) popped.push_back(PopOne(list, kSide));
-  return Reply::Array(AsBulks(popped));
+  while (std::ssize(popped) < count && !list.empty())
+    popped.push_back(PopOne(list, right ? kRight : kLeft));
+  return AsBulks(popped);
 }
 
-// The last argument is the time-out.
+template <Side kSide>
+Reply Pop(Call& call) {
+  const bool several = call.size() == 2;
+  const int64_t count = several ? call.Integer(1, 0) : 1;
+  if (call.Get<List>(call[0]).empty()) return several ? Reply::NullArray() : Reply::Null();
+  const std::vector<Reply> popped = PopElements(call, call[0], kSide == kRight, count);
+  return several ? Reply::Array(popped) : popped[0];
+}
+
 template <Side kSide>
 Reply BlockingPop(Call& call) {
+  CheckTimeout(call, call.size() - 1);
   for (size_t i = 0; i + 1 < call.size(); ++i) {
     List& list = call.Edit<List>(call[i]);
     if (!list.empty()) return Reply::Array(AsBulks(List{call[i], PopOne(list, kSide)}));
@@ -75,29 +80,30 @@ Reply BlockingPop(Call& call) {
 Reply MoveElement(Call& call, Side from, Side to) {
   if (call.Get<List>(call[0]).empty()) return Reply::Null();
   List& target = call.Edit<List>(call[1]);
-  if (call.error().has_value()) return *call.error();
+  if (call.failed()) return *call.error();
   const std::string element = PopOne(call.Edit<List>(call[0]), from);
   PushOne(target, to, element);
   return Reply::Bulk(element);
 }
 
 Side ParseSide(Call& call, size_t at) {
-  if (call.Take(&at, "left")) return kLeft;
-  call.Require(call.Take(&at, "right"));
-  return kRight;
+  return call.Keyword(at, {"left", "right"}) == "left" ? kLeft : kRight;
 }
 
 Reply Rpoplpush(Call& call) { return MoveElement(call, kRight, kLeft); }
 Reply Lmove(Call& call) { return MoveElement(call, ParseSide(call, 2), ParseSide(call, 3)); }
 
-Reply Blmove(Call& call) {
-  Reply moved = Lmove(call);
+template <Reply (*kMove)(Call&)>
+Reply BlockingMove(Call& call) {
+  CheckTimeout(call, call.size() - 1);
+  Reply moved = kMove(call);
   return moved.kind == Reply::Kind::kBulk ? moved : EndOfWait(call);
 }
 
 Reply Lset(Call& call) {
+  const int64_t index = call.Integer(1);
   List& list = call.Edit<List>(call[0]);
-  const std::optional<size_t> place = PlaceOf(list, call.Integer(1));
+  const std::optional<size_t> place = PlaceOf(list, index);
   if (list.empty()) return call.Fail("ERR no such key");
   if (!place.has_value()) return call.Fail("ERR index out of range");
   list[*place] = call[2];
@@ -105,9 +111,7 @@ Reply Lset(Call& call) {
 }
 
 Reply Linsert(Call& call) {
-  size_t at = 1;
-  const bool after = call.Take(&at, "after");
-  call.Require(after || call.Take(&at, "before"));
+  const bool after = call.Keyword(1, {"before", "after"}) == "after";
   List& list = call.Edit<List>(call[0]);
   const auto pivot = std::ranges::find(list, call[2]);
   if (pivot == list.end()) return Reply::Integer(list.empty() ? 0 : -1);
@@ -122,7 +126,7 @@ Reply Lrem(Call& call) {
   if (count < 0) std::ranges::reverse(list);
   int64_t removed = 0;
   for (auto element = list.begin(); element != list.end();) {
-    const bool goes = *element == call[2] && (count == 0 || removed < std::abs(count));
+    const bool goes = *element == call[2] && (count == 0 || removed < count || -removed > count);
     removed += goes ? 1 : 0;
     element = goes ? list.erase(element) : element + 1;
   }
@@ -143,32 +147,24 @@ Reply PushIfExists(Call& call) {
 
 // RANK n skips the first n - 1 matches. A negative rank searches from the end.
 Reply Lpos(Call& call) {
-  size_t at = 2;
-  const int64_t rank = call.Take(&at, "rank") ? call.Integer(at++) : 1;
-  call.Require(rank != 0 && at == call.size());
+  const CallOptions options(call, 2, {{"rank", 1}, {"count", 1}, {"maxlen", 1}});
+  for (const auto& [name, at] : options.all()) call.Require(name != "rank" || call[at] != "0");
+  const int64_t rank = options.Integer("rank", 1), count = options.Integer("count", 1, 0);
+  const int64_t examined = options.Integer("maxlen", 0, 0);
   const List& list = call.Get<List>(call[0]);
-  std::vector<int64_t> matches;
-  for (size_t i = 0; i < list.size(); ++i) {
-    if (list[i] == call[1]) matches.push_back(static_cast<int64_t>(i));
+  std::vector<Reply> matches;
+  for (int64_t i = 0; i < std::ssize(list) && (examined == 0 || i < examined); ++i) {
+    const size_t place = *PlaceOf(list, rank < 0 ? -1 - i : i);
+    if (list[place] == call[1]) matches.push_back(Count(place));
   }
-  if (rank < 0) std::ranges::reverse(matches);
-  const auto skipped = static_cast<size_t>(std::abs(rank) - 1);
-  return skipped < matches.size() ? Reply::Integer(matches[skipped]) : Reply::Null();
+  KeepPage(matches, rank < 0 ? -(rank + 1) : rank - 1, count == 0 ? -1 : count);
+  if (options.Has("count")) return Reply::Array(std::move(matches));
+  return matches.empty() ? Reply::Null() : matches[0];
 }
 
-// The model knows this form: LMPOP 2 key key LEFT|RIGHT COUNT n.
+template <bool kBlocks>
 Reply Lmpop(Call& call) {
-  size_t at = 4;
-  const Side side = ParseSide(call, 3);
-  const int64_t count = call.Integer(5);
-  call.Require(call[0] == "2" && call.Take(&at, "count") && count > 0);
-  for (const std::string& key : {call[1], call[2]}) {
-    List& list = call.Edit<List>(key);
-    List popped;
-    while (std::ssize(popped) < count && !list.empty()) popped.push_back(PopOne(list, side));
-    if (!popped.empty()) return Reply::Array({Reply::Bulk(key), Reply::Array(AsBulks(popped))});
-  }
-  return Reply::NullArray();
+  return PopFromFirstKey(call, kBlocks, {"left", "right"}, PopElements);
 }
 
 }  // namespace
@@ -186,15 +182,17 @@ std::span<const CommandRow> ListCommands() {
       {"brpop", kWrites, 2, CommandRow::kAny, BlockingPop<kRight>},
       {"rpoplpush", kWrites, 2, 2, Rpoplpush},
       {"lmove", kWrites, 4, 4, Lmove},
-      {"blmove", kWrites, 5, 5, Blmove},
       {"lset", kWrites, 3, 3, Lset},
       {"linsert", kWrites, 4, 4, Linsert},
       {"lrem", kWrites, 3, 3, Lrem},
       {"ltrim", kWrites, 3, 3, Ltrim},
       {"lpushx", kWrites, 2, CommandRow::kAny, PushIfExists<kLeft>},
       {"rpushx", kWrites, 2, CommandRow::kAny, PushIfExists<kRight>},
-      {"lpos", kReads, 2, 4, Lpos},
-      {"lmpop", kWrites, 6, 6, Lmpop},
+      {"lpos", kReads, 2, CommandRow::kAny, Lpos},
+      {"lmpop", kWrites, 3, CommandRow::kAny, Lmpop<false>},
+      {"blmpop", kWrites, 4, CommandRow::kAny, Lmpop<true>},
+      {"blmove", kWrites, 5, 5, BlockingMove<Lmove>},
+      {"brpoplpush", kWrites, 3, 3, BlockingMove<Rpoplpush>},
   };
   return kRows;
 }

@@ -1,7 +1,6 @@
 #include "sim/store/model/reference/reference.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -33,31 +32,21 @@ bool ExecuteAll(const Step& step, Execution* execution) {
   return true;
 }
 
-using Kind = model::Reply::Kind;
-
-Kind KindAfter(Transport transport, Kind kind) {
-  if (transport == Transport::kDirect) return kind;
-  if (kind == Kind::kNullArray) return Kind::kNull;
-  if (kind == Kind::kSet || kind == Kind::kPairs) return Kind::kArray;
-  if (kind == Kind::kDouble) return Kind::kBulk;
-  return kind == Kind::kKeyed ? Kind::kMap : kind;
+// Returns true if one of the arguments from `first` on is one of the lower-case `words`.
+bool HasWord(const CommandView& command, size_t first,
+             std::initializer_list<std::string_view> words) {
+  for (size_t i = first; i < command.args.size(); ++i) {
+    if (std::ranges::count(words, InLowerCase(command.args[i].substr(0, 16))) > 0) return true;
+  }
+  return false;
 }
 
-// Returns the items in the order in which they are compared. `kind` is that of the model's reply.
-std::vector<const model::Reply*> ItemsInOrder(const model::Reply& reply, Kind kind) {
-  const size_t group = kind == Kind::kMap && reply.items.size() % 2 == 0 ? 2 : 1;
-  std::vector<const model::Reply*> firsts, items;
-  for (size_t i = 0; i < reply.items.size(); i += group) firsts.push_back(&reply.items[i]);
-  if (kind == Kind::kSet || kind == Kind::kMap) std::ranges::sort(firsts, {}, &model::Reply::text);
-  for (const model::Reply* first : firsts) {
-    if (kind == Kind::kPairs && reply.kind == Kind::kArray && first->items.size() == 2) {
-      // RESP3 nests each pair.
-      for (const model::Reply& half : first->items) items.push_back(&half);
-    } else {
-      for (size_t i = 0; i < group; ++i) items.push_back(first + i);
-    }
-  }
-  return items;
+// Returns the command that `command` runs through kCallScript or the like, or else `command`.
+CommandView Unwrapped(const CommandView& command) {
+  if (command.name != "eval" && command.name != "eval_ro") return command;
+  const std::span<const std::string> words = CalledWords(command.args);
+  const CommandRow* const row = words.empty() ? nullptr : FindRow(InLowerCase(words[0]));
+  return row == nullptr ? command : CommandView{row->name, words.subspan(1)};
 }
 
 }  // namespace
@@ -98,6 +87,7 @@ std::vector<Reply> RightReplies(const Step& step, const Possibilities& object) {
 }
 
 bool IsKnown(const CommandView& command) {
+  if (!command.name.starts_with("eval")) return FindRow(command.name) != nullptr;
   const TimeBounds any_time;
   Choices choices;
   Execution execution{State(), any_time, choices};
@@ -111,44 +101,24 @@ bool MayWrite(std::string_view name) {
 }
 
 bool UsesTime(const CommandView& command) {
-  const std::string_view name = command.name;
+  const CommandView called = Unwrapped(command);
+  const std::string_view name = called.name;
   if (name == "set" || name == "getex") {
-    const TimeBounds any_time;
-    Choices choices;
-    Execution execution{State(), any_time, choices};
-    Call call(command.args, nullptr, &execution);
-    for (size_t i = name == "set" ? 2 : 1; i < call.size(); ++i) {
-      if (size_t at = i; TakeDeadline(call, &at).has_value()) return true;
-    }
-    return false;
+    return HasWord(called, name == "set" ? 2 : 1, {"ex", "px", "exat", "pxat"});
   }
-  if (name == "eval") return !command.args.empty() && command.args[0] == kExtendScript;
-  if (name == "xadd") return std::ranges::find(command.args, "*") != command.args.end();
-  constexpr std::string_view kAlways[] = {"setex",    "psetex",    "expire",    "pexpire",
-                                          "expireat", "pexpireat", "xreadgroup"};
+  if (name == "eval") return !called.args.empty() && called.args[0] == kExtendScript;
+  if (name == "xadd") return HasWord(called, 1, {"*"});
+  if (name == "xgroup") return HasWord(called, 0, {"createconsumer", "setseen"});
+  constexpr std::string_view kAlways[] = {"setex",    "psetex",    "expire",  "pexpire",
+                                          "expireat", "pexpireat", "restore", "xreadgroup",
+                                          "xclaim",   "xautoclaim"};
   return std::ranges::find(kAlways, name) != std::end(kAlways);
 }
 
-bool MayBranch(const CommandView& command) { return command.name == "spop" || UsesTime(command); }
-
-bool Matches(const model::Reply& expected, const model::Reply& seen, Transport transport) {
-  if (expected == seen) return true;
-  if (seen.kind != expected.kind && seen.kind != KindAfter(transport, expected.kind)) return false;
-  if (expected.kind == Kind::kError) {
-    return std::string_view(seen.text).substr(0, seen.text.find(" script: ")) == expected.text;
-  }
-  if (expected.kind == Kind::kDouble) {
-    char* end = nullptr;
-    const double score = std::strtod(seen.text.c_str(), &end);
-    return !seen.text.empty() && *end == '\0' &&
-           score == std::strtod(expected.text.c_str(), nullptr);
-  }
-  return expected.integer == seen.integer && expected.text == seen.text &&
-         std::ranges::equal(ItemsInOrder(expected, expected.kind),
-                            ItemsInOrder(seen, expected.kind),
-                            [transport](const model::Reply* a, const model::Reply* b) {
-                              return Matches(*a, *b, transport);
-                            });
+bool MayBranch(const CommandView& command) {
+  const CommandView called = Unwrapped(command);
+  if (called.name == "copy" || called.name == "sort") return HasWord(called, 1, {"db", "store"});
+  return called.name == "spop" || UsesTime(called);
 }
 
 }  // namespace paxosstore::sim::reference

@@ -13,19 +13,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/model/reply.h"
+#include "sim/store/model/reference/replies.h"
 #include "sim/store/model/reference/state.h"
 #include "sim/store/model/reference/time_bounds.h"
 
 namespace paxosstore::sim::reference {
-
-// How a reply has reached the client.
-enum class Transport : uint8_t {
-  kDirect,
-  // The reply was encoded as RESP3 and parsed by net/resp/reply_parser.h, which distinguishes fewer
-  // kinds of replies than the model does.
-  kResp3,
-};
 
 struct CommandView {
   std::string_view name;  // the command's name, in lower case
@@ -66,8 +58,8 @@ Fit Apply(const Step& step, Possibilities* object, uint64_t* executions = nullpt
 // Returns one correct list of replies to `step`, for the error message about wrong replies.
 std::vector<model::Reply> RightReplies(const Step& step, const Possibilities& object);
 
-// Returns true if the model supports the command with these options, or this script. The arguments
-// of a table command depend on the table's columns, so only Apply can reject those.
+// Returns true if the model knows the command. It knows all data commands with any arguments, but
+// only the scripts of scripts.h.
 bool IsKnown(const CommandView& command);
 // Returns true if the command `name` can modify keys, other than by removing expired ones. An
 // unknown command counts as a write.
@@ -77,11 +69,6 @@ bool UsesTime(const CommandView& command);
 // Returns true if the command may be nondeterministic, like SPOP or a command that sets an expiry,
 // so that several states are possible afterwards.
 bool MayBranch(const CommandView& command);
-
-// Returns true if the client's reply `seen` equals the model's reply `expected`, apart from
-// unspecified details: the order of a set or map, the number of digits of a score, and the position
-// in a script that an error names.
-bool Matches(const model::Reply& expected, const model::Reply& seen, Transport transport);
 
 }  // namespace paxosstore::sim::reference
 

@@ -1,4 +1,4 @@
-// The Lua scripts that simulated clients send, each with one key. The reference model has no
+// The Lua scripts that simulated clients send. The reference model has no
 // interpreter: scripts.cc has a hand-written equivalent of each script.
 #ifndef PAXOSSTORE_SIM_STORE_MODEL_REFERENCE_SCRIPTS_H_
 #define PAXOSSTORE_SIM_STORE_MODEL_REFERENCE_SCRIPTS_H_
@@ -33,6 +33,68 @@ inline constexpr std::string_view kHsetAndFailScript =
 inline constexpr std::string_view kUndoneScript =
     "redis.call('DEL', KEYS[1]) redis.call('SADD', KEYS[1], ARGV[1]) "
     "return redis.call('SRANDMEMBER', KEYS[1], '-2000000')";
+
+// Two Lua scripts that run any data command, which is given as ARGV, and return its reply.
+inline constexpr std::string_view kCallScript = "return redis.call(unpack(ARGV))";
+inline constexpr std::string_view kProtectedCallScript = "return redis.pcall(unpack(ARGV))";
+
+// Lua scripts that pass ARGV[1] through a library and back, check some other results of that
+// library, and return ARGV[1].
+inline constexpr std::string_view kLibraryScripts[] = {
+    R"(local v = ARGV[1]
+       local t = cjson.decode(cjson.encode({a = {#v, -1.5, true, cjson.null}, b = {c = v}}))
+       assert(t.a[1] == #v and t.a[2] == -1.5 and t.a[3] == true and t.a[4] == cjson.null)
+       assert(cjson.encode({1, 'a\n', {}}) == '[1,"a\\n",{}]' and not pcall(cjson.decode, '[1,'))
+       return t.b.c)",
+    R"(local function check(x, size)
+         local bytes = cmsgpack.pack(x)
+         local y = cmsgpack.unpack(bytes)
+         assert(#bytes == size and (x == y or #x == #y and type(y) == 'table'))
+         assert(size == 1 or not pcall(cmsgpack.unpack, bytes:sub(1, -2)))
+       end
+       for _, e in ipairs({{128, 1, 2}, {256, 2, 3}, {2^16, 3, 5}, {2^32, 5, 9}, {-32, 2, 1},
+                           {-128, 3, 2}, {-2^15, 5, 3}, {-2^31, 9, 5}}) do
+         check(e[1] - 1, e[2]) check(e[1], e[3])
+       end
+       check(0.5, 5) check(0.1, 9) check(true, 1) check(false, 1) check(nil, 1)
+       local s = ('x'):rep(256)
+       check(s:sub(1, 31), 32) check(s:sub(1, 32), 34) check(s:sub(2), 257) check(s, 259)
+       check({s:byte(1, 15)}, 16) check({s:byte(1, 16)}, 19)
+       local bytes = cmsgpack.pack(7, {a = {ARGV[1]}, [3] = 4})
+       local at, first = cmsgpack.unpack_one(bytes)
+       local rest, t = cmsgpack.unpack_limit(bytes, 1, at)
+       assert(first == 7 and rest == -1 and t[3] == 4)
+       return t.a[1])",
+    R"(local form = '>bB<hH>i3lfdsxI4c0'
+       local bytes = struct.pack(form, -1, 255, -2, 258, -3, 2^40, 0.5, 0.1, 'z', #ARGV[1], ARGV[1])
+       local t = {struct.unpack(form, bytes)}
+       assert(table.concat(t, ' ', 1, 9) == '-1 255 -2 258 -3 1099511627776 0.5 0.1 z')
+       assert(bytes:sub(1, 9) == '\255\255\254\255\2\1\255\255\253' and t[11] == #bytes + 1)
+       assert(struct.size('!4bi') == 8 and struct.size('bic3') == 8)
+       assert(struct.unpack('c2', 'abcd', 3) == 'cd' and not pcall(struct.unpack, 'i', 'abc'))
+       return t[10])",
+    R"(local t = {bit.band(14, 7, 12), bit.bor(1, 2, 8), bit.bxor(5, 3), bit.bnot(0),
+                  bit.lshift(1, 33), bit.rshift(-1, 28), bit.arshift(-32, 4), bit.rol(-2^31, 1),
+                  bit.ror(4, 1), bit.tobit(2^32 + 5), bit.tohex(bit.bswap(171)), bit.tohex(171, -3)}
+       assert(table.concat(t, ' ') == '4 11 6 -1 2 15 -2 1 2 5 ab000000 0AB')
+       assert(redis.sha1hex(''):sub(1, 6) == 'da39a3' and redis.status_reply('a').ok == 'a')
+       assert(redis.error_reply('A b').err == 'A b' and math.random(3, 3) == 3)
+       return ARGV[1])",
+    R"lua(local s = 'Key_1 = (a(b)c), 22;'
+       local function check(expected, ...) assert(table.concat({...}, '|') == expected, expected) end
+       check('Key_1|8|(a(b)c)', s:match('^(%u%l+[_%d]*)%s?=() (%b())'))
+       check('18|20|2', s:find('(%d)%1%p$')) check('11|12', s:find('(b', -12, true))
+       check('a(b|a(b)c', s:match('%((.-)%)'), s:match('%((.*)%)')) check('', s:find('^ey'))
+       check('<K>ey_1 = (<a>(b)c), 22;|2', s:gsub('%f[%w]%a', '<%0>', 2))
+       check('eabc|16', s:gsub('[^a-e]', '')) check('-a-b-|3', ('ab'):gsub('%c*', '-'))
+       check('1b|2', ('ab'):gsub('%S', {a = 1})) check('b%a|1', ('ab'):gsub('(.)(.)', '%2%%%1'))
+       local words = {}
+       for word in s:gmatch('%w+') do table.insert(words, 1, word:upper()) end
+       table.sort(words) check('1|22|A|B|C|KEY', unpack(words))
+       assert(not pcall(s.find, s, '[a') and not pcall(s.match, s, '(K'))
+       local hex = ARGV[1]:sub(1, 20):gsub('.', function(c) return ('%02x'):format(c:byte()) end)
+       return hex:gsub('%x%x', function(h) return s.char(tonumber(h, 16)) end) .. ARGV[1]:sub(21))lua",
+};
 
 }  // namespace paxosstore::sim::reference
 

@@ -1,8 +1,6 @@
 // The commands for sorted sets. The order is computed anew for each command.
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
-#include <cstdlib>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,35 +10,9 @@
 namespace paxosstore::sim::reference {
 namespace {
 
-// Scores and members, in the order of their ranks.
-using Ranking = std::vector<std::pair<double, std::string>>;
-
-Ranking RankingOf(Call& call, const std::string& key, bool descending = false) {
-  Ranking ranking;
-  for (const auto& [member, score] : call.Get<SortedSet>(key)) ranking.emplace_back(score, member);
-  std::sort(ranking.begin(), ranking.end());
-  if (descending) std::ranges::reverse(ranking);
-  return ranking;
-}
-
 double ParseScore(Call& call, const std::string& text) {
-  char* end = nullptr;
-  const double score = std::strtod(text.c_str(), &end);
-  call.Require(!text.empty() && *end == '\0' && !std::isnan(score));
-  return score;
-}
-
-// The model stores no infinite scores, so that no sum is undefined.
-double ParseFiniteScore(Call& call, const std::string& text) {
-  const double score = ParseScore(call, text);
-  call.Require(std::isfinite(score));
-  return std::isfinite(score) ? score : 0;
-}
-
-Reply ScoreReply(double score) {
-  char text[32];
-  std::snprintf(text, sizeof(text), "%.17g", score);
-  return Reply::Double(text);
+  const std::optional<double> score = ToReal<double>(text);
+  return call.Require(score.has_value()) ? *score : 0;
 }
 
 Reply RankingReply(const Ranking& ranking, bool with_scores) {
@@ -52,27 +24,83 @@ Reply RankingReply(const Ranking& ranking, bool with_scores) {
   return with_scores ? Reply::Pairs(std::move(items)) : Reply::Array(std::move(items));
 }
 
-// Selects the members between the ranks in arguments 1 and 2.
-template <bool kDescending>
-Ranking ByRank(Call& call) {
-  const Ranking all = RankingOf(call, call[0], kDescending);
-  const auto [begin, end] = ClampRange(call.Integer(1), call.Integer(2), all.size());
-  return Ranking(all.begin() + begin, all.begin() + end);
+enum RangeKind : uint8_t { kByRank, kByScore, kByName };
+
+// Returns the rank at which a range of scores or names begins, or with `is_end` the rank after it.
+// Redis leaves a range of names unspecified if the scores differ. The store bisects then too.
+size_t RankOfBound(Call& call, const Ranking& all, RangeKind kind, const std::string& bound,
+                   bool is_end) {
+  if (kind == kByName && (bound == "-" || bound == "+")) return bound == "-" ? 0 : all.size();
+  const bool exclusive = bound.starts_with('(');
+  if (!call.Require(kind == kByScore || exclusive || bound.starts_with('['))) return 0;
+  const std::string text = bound.substr(exclusive || kind == kByName ? 1 : 0);
+  const double score = kind == kByScore && !text.empty() ? ParseScore(call, text) : 0;
+  size_t low = 0;
+  for (size_t high = all.size(); low < high;) {
+    const size_t middle = (low + high) / 2;
+    const std::partial_ordering order =
+        kind == kByScore ? all[middle].first <=> score : all[middle].second <=> text;
+    if (order < 0 || (order == 0 && exclusive != is_end)) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return low;
 }
 
-// Selects the members between the scores in arguments 1 and 2. A "(" excludes the bound itself.
-template <bool kDescending>
-Ranking ByScore(Call& call) {
-  const std::string &low = call[kDescending ? 2 : 1], &high = call[kDescending ? 1 : 2];
-  const bool above = low.starts_with('('), below = high.starts_with('(');
-  const double min = ParseScore(call, low.substr(above ? 1 : 0));
-  const double max = ParseScore(call, high.substr(below ? 1 : 0));
-  Ranking ranking = RankingOf(call, call[0], kDescending);
-  std::erase_if(ranking, [&](const auto& one) {
-    return (above ? one.first <= min : one.first < min) ||
-           (below ? one.first >= max : one.first > max);
-  });
+// Selects members by the three arguments from `at` on: a key, and where the range begins and ends.
+Ranking SelectRange(Call& call, size_t at, RangeKind kind, bool descending) {
+  Ranking all = RankingOf(call.Get<SortedSet>(call[at]), descending && kind == kByRank);
+  if (kind == kByRank) {
+    const auto [begin, end] = ClampRange(call.Integer(at + 1), call.Integer(at + 2), all.size());
+    KeepPage(all, begin, end - begin);
+    return all;
+  }
+  const size_t begin =
+      RankOfBound(call, all, kind, call[at + (descending ? 2 : 1)], /*is_end=*/false);
+  all.resize(RankOfBound(call, all, kind, call[at + (descending ? 1 : 2)], /*is_end=*/true));
+  KeepPage(all, static_cast<int64_t>(begin), -1);
+  if (descending) std::ranges::reverse(all);
+  return all;
+}
+
+Ranking SelectPage(Call& call, size_t at, const CallOptions& options, RangeKind kind,
+                   bool descending) {
+  const int64_t offset = options.Integer("limit", 0);
+  int64_t count = -1;
+  for (const CallOptions::Given& given : options.all()) {
+    if (given.name == "limit") count = call.Integer(given.at + 1);
+  }
+  call.Require(kind != kByRank || count == -1);
+  call.Require(kind != kByName || !options.Has("withscores"));
+  Ranking ranking = SelectRange(call, at, kind, descending);
+  if (kind != kByRank) KeepPage(ranking, offset, offset < 0 ? 0 : count);
   return ranking;
+}
+
+template <RangeKind kKind, bool kDescending>
+Reply ZrangeBy(Call& call) {
+  const CallOptions options(call, 3, {{"withscores"}, {"limit", 2}});
+  return RankingReply(SelectPage(call, 0, options, kKind, kDescending), options.Has("withscores"));
+}
+
+template <bool kStores>
+Reply Zrange(Call& call) {
+  const size_t source = kStores ? 1 : 0;
+  const CallOptions options(call, source + 3,
+                            {{"withscores"}, {"limit", 2}, {"rev"}, {"byscore"}, {"bylex"}});
+  for (const auto& [name, at] : options.all()) {
+    call.Require(name == "withscores" ? !kStores : name == "limit" || at == options.At(name));
+  }
+  const std::string_view by = options.OneOf({"byscore", "bylex"});
+  const RangeKind kind = by.empty() ? kByRank : by == "bylex" ? kByName : kByScore;
+  const Ranking ranking = SelectPage(call, source, options, kind, options.Has("rev"));
+  if (!kStores) return RankingReply(ranking, options.Has("withscores"));
+  SortedSet stored;
+  for (const auto& [score, member] : ranking) stored[member] = score;
+  call.Put(call[0], std::move(stored));
+  return Count(ranking.size());
 }
 
 void RemoveRanked(Call& call, const std::string& key, const Ranking& ranking) {
@@ -80,65 +108,61 @@ void RemoveRanked(Call& call, const std::string& key, const Ranking& ranking) {
   for (const auto& [score, member] : ranking) set.erase(member);
 }
 
-template <Ranking (*kSelect)(Call&)>
-Reply Zrange(Call& call) {
-  size_t at = 3;
-  const bool with_scores = call.Take(&at, "withscores");
-  Ranking ranking = kSelect(call);
-  if (call.Take(&at, "limit")) {
-    const int64_t skipped = call.Integer(at++), count = call.Integer(at++);
-    call.Require(skipped >= 0 && count > 0);
-    const auto [begin, end] = ClampRange(skipped, skipped + count - 1, ranking.size());
-    ranking = Ranking(ranking.begin() + begin, ranking.begin() + end);
-  }
-  call.Require(at == call.size());
-  return RankingReply(ranking, with_scores);
-}
-
-template <Ranking (*kSelect)(Call&)>
-Reply Zremrange(Call& call) {
-  const Ranking selected = kSelect(call);
-  RemoveRanked(call, call[0], selected);
+template <RangeKind kKind, bool kRemoves>
+Reply CountRange(Call& call) {
+  const Ranking selected = SelectRange(call, 0, kKind, /*descending=*/false);
+  if (kRemoves) RemoveRanked(call, call[0], selected);
   return Count(selected.size());
 }
 
-Reply Zcount(Call& call) { return Count(ByScore<false>(call).size()); }
 Reply Zcard(Call& call) { return Count(call.Get<SortedSet>(call[0]).size()); }
 
-Reply Zscore(Call& call) {
+Reply Zmscore(Call& call) {
   const SortedSet& set = call.Get<SortedSet>(call[0]);
-  return set.contains(call[1]) ? ScoreReply(set.at(call[1])) : Reply::Null();
+  std::vector<Reply> scores;
+  for (const std::string& member : call.From(1)) {
+    scores.push_back(set.contains(member) ? ScoreReply(set.at(member)) : Reply::Null());
+  }
+  return Reply::Array(std::move(scores));
 }
+
+Reply Zscore(Call& call) { return Zmscore(call).items[0]; }
 
 template <bool kDescending>
 Reply Zrank(Call& call) {
-  const Ranking ranking = RankingOf(call, call[0], kDescending);
+  const bool with_score = CallOptions(call, 2, {{"withscore"}}).Has("withscore");
+  const Ranking ranking = RankingOf(call.Get<SortedSet>(call[0]), kDescending);
   const auto found = std::ranges::find(ranking, call[1], &Ranking::value_type::second);
-  return found == ranking.end() ? Reply::Null() : Reply::Integer(found - ranking.begin());
+  if (found == ranking.end()) return with_score ? Reply::NullArray() : Reply::Null();
+  const Reply rank = Reply::Integer(found - ranking.begin());
+  return with_score ? Reply::Array({rank, ScoreReply(found->first)}) : rank;
 }
 
+template <bool kIncrements>
 Reply Zadd(Call& call) {
   size_t at = 1;
-  const bool nx = call.Take(&at, "nx"), xx = !nx && call.Take(&at, "xx");
-  const bool gt = !nx && call.Take(&at, "gt"), lt = !nx && !gt && call.Take(&at, "lt");
-  const bool counts_changes = call.Take(&at, "ch");
-  call.Require(at < call.size());
+  const CallOptions options(call, &at, {{"nx"}, {"xx"}, {"gt"}, {"lt"}, {"ch"}, {"incr"}});
+  const std::string_view presence = options.OneOf({"nx", "xx"}),
+                         order = options.OneOf({"nx", "gt", "lt"});
+  const bool increments = kIncrements || options.Has("incr");
+  Ranking given;
+  for (; at < call.size(); at += 2) given.emplace_back(ParseScore(call, call[at]), call[at + 1]);
+  call.Require(increments ? given.size() == 1 : !given.empty());
   SortedSet& set = call.Edit<SortedSet>(call[0]);
   size_t counted = 0;
-  for (; at < call.size(); at += 2) {
-    const double score = ParseFiniteScore(call, call[at]);
-    const auto old = set.find(call[at + 1]);
-    const bool is_new = old == set.end();
-    if (is_new ? xx : nx || score == old->second || (score > old->second ? lt : gt)) continue;
-    set[call[at + 1]] = score;
-    counted += is_new || counts_changes ? 1 : 0;
+  for (auto& [score, member] : given) {
+    const bool is_new = !set.contains(member);
+    if (presence == (is_new ? "xx" : "nx")) continue;
+    double& stored = set[member];
+    if (increments) score += stored;
+    if (std::isnan(score)) return call.Fail("ERR resulting score is not a number (NaN)");
+    if (!is_new && ((order == "gt" && score <= stored) || (order == "lt" && score >= stored)))
+      continue;
+    counted += is_new || (options.Has("ch") && score != stored) ? 1 : 0;
+    stored = score;
+    if (increments) return ScoreReply(score);
   }
-  return Count(counted);
-}
-
-Reply Zincrby(Call& call) {
-  const double amount = ParseFiniteScore(call, call[1]);
-  return ScoreReply(call.Edit<SortedSet>(call[0])[call[2]] += amount);
+  return increments ? Reply::Null() : Count(counted);
 }
 
 Reply Zrem(Call& call) {
@@ -148,9 +172,9 @@ Reply Zrem(Call& call) {
   return Count(removed);
 }
 
-Reply PopRanked(Call& call, const std::string& key, bool highest, size_t count) {
-  Ranking popped = RankingOf(call, key, highest);
-  popped.resize(std::min(count, popped.size()));
+Reply PopRanked(Call& call, const std::string& key, bool highest, int64_t count) {
+  Ranking popped = RankingOf(call.Get<SortedSet>(key), highest);
+  KeepPage(popped, 0, count);
   RemoveRanked(call, key, popped);
   return RankingReply(popped, /*with_scores=*/true);
 }
@@ -158,18 +182,29 @@ Reply PopRanked(Call& call, const std::string& key, bool highest, size_t count) 
 template <bool kHighest>
 Reply Zpop(Call& call) {
   if (call.size() == 1) return Reply::Array(PopRanked(call, call[0], kHighest, 1).items);
-  call.Require(call.Integer(1) >= 0);
-  return PopRanked(call, call[0], kHighest, static_cast<size_t>(call.Integer(1)));
+  return PopRanked(call, call[0], kHighest, call.Integer(1, 0));
 }
 
-// The last argument is the time-out.
 template <bool kHighest>
 Reply BlockingZpop(Call& call) {
+  CheckTimeout(call, call.size() - 1);
   for (size_t i = 0; i + 1 < call.size(); ++i) {
     const std::vector<Reply> popped = PopRanked(call, call[i], kHighest, 1).items;
     if (!popped.empty()) return Reply::Array({Reply::Bulk(call[i]), popped[0], popped[1]});
   }
   return EndOfWait(call);
+}
+
+std::vector<Reply> PopPairs(Call& call, const std::string& key, bool highest, int64_t count) {
+  const std::vector<Reply> flat = PopRanked(call, key, highest, count).items;
+  std::vector<Reply> pairs;
+  for (size_t i = 0; i < flat.size(); i += 2) pairs.push_back(Reply::Array({flat[i], flat[i + 1]}));
+  return pairs;
+}
+
+template <bool kBlocks>
+Reply Zmpop(Call& call) {
+  return PopFromFirstKey(call, kBlocks, {"min", "max"}, PopPairs);
 }
 
 // The members of a plain set count as members with the score 1.
@@ -182,71 +217,114 @@ SortedSet ScoredSource(Call& call, const std::string& key) {
   return scored;
 }
 
-// The model knows two sources, so that the order of additions does not matter.
-template <bool kIntersects>
-Reply StoreTwoScored(Call& call) {
-  size_t at = 4;
-  const bool takes_max = call.Take(&at, "aggregate");
-  call.Require(call[1] == "2" && (!takes_max || call.Take(&at, "max")) && at == call.size());
-  SortedSet result = ScoredSource(call, call[2]);
-  const SortedSet second = ScoredSource(call, call[3]);
-  if (kIntersects) {
-    std::erase_if(result, [&](const auto& one) { return !second.contains(one.first); });
-  }
-  for (const auto& [member, score] : second) {
-    if (const auto both = result.find(member); both != result.end()) {
-      both->second = takes_max ? std::max(both->second, score) : both->second + score;
-    } else if (!kIntersects) {
-      result[member] = score;
+double ZeroIfNan(double score) { return std::isnan(score) ? 0 : score; }
+
+// Sums depend on their order, so this function takes the smallest source first, as Redis does.
+SortedSet MergeScored(std::vector<SortedSet> sources, std::string_view aggregate, bool intersects) {
+  std::ranges::stable_sort(sources, {}, &SortedSet::size);
+  SortedSet result;
+  for (const SortedSet& source : sources) {
+    for (const auto& [member, weighted] : source) {
+      const auto [place, is_new] = result.emplace(member, ZeroIfNan(weighted));
+      if (is_new) continue;
+      const double a = place->second, b = intersects ? weighted : ZeroIfNan(weighted);
+      place->second = aggregate == "min"   ? std::fmin(a, b)
+                      : aggregate == "max" ? std::fmax(a, b)
+                                           : ZeroIfNan(a + b);
     }
   }
-  call.Put(call[0], result);
-  return Count(result.size());
-}
-
-Reply Zdiffstore(Call& call) {
-  call.Require(call[1] == "2");
-  SortedSet result = ScoredSource(call, call[2]);
-  for (const auto& [member, score] : ScoredSource(call, call[3])) result.erase(member);
-  call.Put(call[0], result);
-  return Count(result.size());
-}
-
-Reply Zmscore(Call& call) {
-  const SortedSet& set = call.Get<SortedSet>(call[0]);
-  std::vector<Reply> scores;
-  for (const std::string& member : call.From(1)) {
-    scores.push_back(set.contains(member) ? ScoreReply(set.at(member)) : Reply::Null());
+  for (const SortedSet& source : sources) {
+    std::erase_if(result,
+                  [&](const auto& one) { return intersects && !source.contains(one.first); });
   }
-  return Reply::Array(std::move(scores));
+  return result;
+}
+
+enum ScoredOperation : uint8_t { kZunion, kZinter, kZdiff };
+enum ScoredResult : uint8_t { kReturned, kStored, kCounted };
+
+Reply CombineScored(Call& call, ScoredOperation operation, ScoredResult use) {
+  size_t at = use == kStored ? 1 : 0;
+  const std::span<const std::string> keys = TakeKeys(call, &at);
+  const CallOptions options(
+      call, at, {{"weights", keys.size()}, {"aggregate", 1}, {"withscores"}, {"limit", 1}});
+  std::vector<double> weights(keys.size(), 1);
+  std::string_view aggregate = "sum";
+  for (const auto& [name, value] : options.all()) {
+    call.Require(name == "withscores"
+                     ? use == kReturned
+                     : operation != kZdiff && (name == "limit") == (use == kCounted));
+    if (name == "aggregate") aggregate = call.Keyword(value, {"sum", "min", "max"});
+    for (size_t i = 0; name == "weights" && i < keys.size(); ++i)
+      weights[i] = ParseScore(call, call[value + i]);
+  }
+  const int64_t limit = options.Integer("limit", 0, 0);
+  if (call.failed()) return *call.error();
+  std::vector<SortedSet> sources;
+  for (size_t i = 0; i < keys.size(); ++i) {
+    for (auto& [member, score] : sources.emplace_back(ScoredSource(call, keys[i]))) {
+      score *= weights[i];
+      if (operation == kZdiff && i > 0) sources[0].erase(member);
+    }
+  }
+  const SortedSet result = operation == kZdiff
+                               ? sources[0]
+                               : MergeScored(std::move(sources), aggregate, operation == kZinter);
+  if (use == kReturned) return RankingReply(RankingOf(result), options.Has("withscores"));
+  if (use == kStored) call.Put(call[0], result);
+  return limit > 0 && limit < std::ssize(result) ? Reply::Integer(limit) : Count(result.size());
+}
+
+template <ScoredOperation kOperation, ScoredResult kUse>
+Reply Zcombine(Call& call) {
+  return CombineScored(call, kOperation, kUse);
 }
 
 }  // namespace
 
+Ranking RankingOf(const SortedSet& set, bool descending) {
+  Ranking ranking;
+  for (const auto& [member, score] : set) ranking.emplace_back(score, member);
+  std::sort(ranking.begin(), ranking.end());
+  if (descending) std::ranges::reverse(ranking);
+  return ranking;
+}
+
 std::span<const CommandRow> SortedSetCommands() {
   static constexpr CommandRow kRows[] = {
       {"zcard", kReads, 1, 1, Zcard},
-      {"zcount", kReads, 3, 3, Zcount},
       {"zscore", kReads, 2, 2, Zscore},
-      {"zrank", kReads, 2, 2, Zrank<false>},
-      {"zrevrank", kReads, 2, 2, Zrank<true>},
-      {"zrange", kReads, 3, 4, Zrange<ByRank<false>>},
-      {"zrevrange", kReads, 3, 4, Zrange<ByRank<true>>},
-      {"zrangebyscore", kReads, 3, 7, Zrange<ByScore<false>>},
-      {"zadd", kWrites, 3, CommandRow::kAny, Zadd},
-      {"zincrby", kWrites, 3, 3, Zincrby},
+      {"zmscore", kReads, 2, CommandRow::kAny, Zmscore},
+      {"zrank", kReads, 2, 3, Zrank<false>},
+      {"zrevrank", kReads, 2, 3, Zrank<true>},
+      {"zrange", kReads, 3, CommandRow::kAny, Zrange<false>},
+      {"zrangestore", kWrites, 4, CommandRow::kAny, Zrange<true>},
+      {"zrevrange", kReads, 3, CommandRow::kAny, ZrangeBy<kByRank, true>},
+      {"zrangebyscore", kReads, 3, CommandRow::kAny, ZrangeBy<kByScore, false>},
+      {"zrevrangebyscore", kReads, 3, CommandRow::kAny, ZrangeBy<kByScore, true>},
+      {"zrangebylex", kReads, 3, CommandRow::kAny, ZrangeBy<kByName, false>},
+      {"zrevrangebylex", kReads, 3, CommandRow::kAny, ZrangeBy<kByName, true>},
+      {"zcount", kReads, 3, 3, CountRange<kByScore, false>},
+      {"zlexcount", kReads, 3, 3, CountRange<kByName, false>},
+      {"zremrangebyrank", kWrites, 3, 3, CountRange<kByRank, true>},
+      {"zremrangebyscore", kWrites, 3, 3, CountRange<kByScore, true>},
+      {"zremrangebylex", kWrites, 3, 3, CountRange<kByName, true>},
+      {"zadd", kWrites, 3, CommandRow::kAny, Zadd<false>},
+      {"zincrby", kWrites, 3, 3, Zadd<true>},
       {"zrem", kWrites, 2, CommandRow::kAny, Zrem},
-      {"zremrangebyrank", kWrites, 3, 3, Zremrange<ByRank<false>>},
-      {"zremrangebyscore", kWrites, 3, 3, Zremrange<ByScore<false>>},
       {"zpopmin", kWrites, 1, 2, Zpop<false>},
       {"zpopmax", kWrites, 1, 2, Zpop<true>},
       {"bzpopmin", kWrites, 2, CommandRow::kAny, BlockingZpop<false>},
       {"bzpopmax", kWrites, 2, CommandRow::kAny, BlockingZpop<true>},
-      {"zunionstore", kWrites, 4, 6, StoreTwoScored<false>},
-      {"zinterstore", kWrites, 4, 6, StoreTwoScored<true>},
-      {"zdiffstore", kWrites, 4, 4, Zdiffstore},
-      {"zmscore", kReads, 2, CommandRow::kAny, Zmscore},
-      {"zrevrangebyscore", kReads, 3, 7, Zrange<ByScore<true>>},
+      {"zmpop", kWrites, 3, CommandRow::kAny, Zmpop<false>},
+      {"bzmpop", kWrites, 4, CommandRow::kAny, Zmpop<true>},
+      {"zunion", kReads, 2, CommandRow::kAny, Zcombine<kZunion, kReturned>},
+      {"zinter", kReads, 2, CommandRow::kAny, Zcombine<kZinter, kReturned>},
+      {"zdiff", kReads, 2, CommandRow::kAny, Zcombine<kZdiff, kReturned>},
+      {"zunionstore", kWrites, 3, CommandRow::kAny, Zcombine<kZunion, kStored>},
+      {"zinterstore", kWrites, 3, CommandRow::kAny, Zcombine<kZinter, kStored>},
+      {"zdiffstore", kWrites, 3, CommandRow::kAny, Zcombine<kZdiff, kStored>},
+      {"zintercard", kReads, 2, CommandRow::kAny, Zcombine<kZinter, kCounted>},
   };
   return kRows;
 }

@@ -19,20 +19,38 @@ namespace paxosstore::sim::reference {
 using Hash = std::map<std::string, std::string>;
 using List = std::vector<std::string>;
 using Set = std::set<std::string>;
-// Maps members to their scores. Scores are only added and compared, which gives the same result on
-// every machine.
+// Maps members to their scores. Scores are only added, multiplied and compared, which gives the
+// same result on every machine.
 using SortedSet = std::map<std::string, double>;
 
+// The least and the greatest possible value of a time in milliseconds, such as the deadline of a
+// key. They differ if the checker does not know exactly when a command was evaluated.
+struct TimeRange {
+  int64_t min = 0;
+  int64_t max = 0;
+  friend auto operator<=>(const TimeRange&, const TimeRange&) = default;
+};
+
 struct StreamValue {
-  using Id = std::pair<int64_t, int64_t>;
+  using Id = std::pair<uint64_t, uint64_t>;
+  struct Delivery {
+    std::string consumer;
+    TimeRange at;
+    uint64_t count = 1;
+    friend auto operator<=>(const Delivery&, const Delivery&) = default;
+  };
   struct Group {
-    Id delivered;                       // the id of the last entry delivered to any consumer
-    std::map<Id, std::string> pending;  // maps unacknowledged entries to their consumers
+    Id delivered;  // the id of the last entry delivered to any consumer
+    std::optional<uint64_t> entries_read;
+    std::map<Id, Delivery> pending;              // the entries that are not acknowledged
+    std::map<std::string, TimeRange> consumers;  // when each consumer was last seen
     friend auto operator<=>(const Group&, const Group&) = default;
   };
 
   std::map<Id, std::vector<std::string>> entries;
-  Id last;  // the greatest id that was ever added
+  Id last;             // New ids must be greater than this one.
+  Id deleted;          // the greatest id that XDEL has removed
+  uint64_t added = 0;  // the number of entries that were ever added
   std::map<std::string, Group> groups;
   friend auto operator<=>(const StreamValue&, const StreamValue&) = default;
 };
@@ -40,7 +58,8 @@ struct StreamValue {
 struct TableValue {
   struct Column {
     std::string name;
-    bool is_number = false;
+    std::string type;  // in lower case
+    bool not_null = false;
     bool is_key = false;
     bool has_index = false;
     friend auto operator<=>(const Column&, const Column&) = default;
@@ -56,19 +75,11 @@ struct TableValue {
 
 using Value = std::variant<std::string, Hash, List, Set, SortedSet, StreamValue, TableValue>;
 
-// The earliest and the latest possible expiry time of a key, in Unix milliseconds. They differ if
-// the checker does not know exactly when the key's time to live began.
-struct Deadline {
-  int64_t min = 0;
-  int64_t max = 0;
-  friend auto operator<=>(const Deadline&, const Deadline&) = default;
-};
-
 struct Entry {
   // The key's value; never null. Copies of a State share it until one of them modifies it
   // (Call::Edit).
   std::shared_ptr<Value> value;
-  std::optional<Deadline> deadline;
+  std::optional<TimeRange> deadline;
 };
 // Entries are compared by the content of their values and their deadlines, not by pointers.
 bool operator==(const Entry& a, const Entry& b);
