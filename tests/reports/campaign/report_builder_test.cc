@@ -1,10 +1,15 @@
 #include "sim/lib/reports/campaign/report_builder.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <cmath>
 
+#include "sim/lib/campaign/results_lines.h"
+#include "sim/lib/reports/campaign/json.h"
+#include "sim/lib/reports/campaign/page.h"
+#include "sim/lib/reports/campaign/text.h"
 #include "sim/lib/reports/campaign/verdict.h"
 #include "sim/store/run/bugs/canary.h"
 
@@ -63,6 +68,24 @@ std::string Digest(const reports::CampaignReport& report) {
   }
   for (const auto& row : report.canaries.rows) text += " " + row.bug + std::to_string(row.found);
   return text;
+}
+
+TEST(ReportBuilder, TheCasesOfOraclesGoFromAResultsFileIntoAllReports) {
+  CampaignHeader header = SomeHeader();
+  header.catalogue.oracles = {"blind", "no gap"};
+  ReportBuilder builder(std::get<CampaignHeader>(*ParseLine(HeaderLine(header))));
+  for (sim::RunRecord run : {HonestRun(1), HonestRun(2), CanaryRun(3, SureBug(), true)}) {
+    run.oracles["no gap: tight"] = {run.seed - 1, {{"the node is down", run.seed}}};
+    ASSERT_TRUE(builder.Add(std::get<sim::RunRecord>(*ParseLine(RunLine(run)))).ok());
+  }
+  const reports::CampaignReport report = builder.Finish();
+  EXPECT_EQ(report.oracles.at("no gap: tight").runs, 1u);
+  EXPECT_THAT(reports::CampaignText(report, {}),
+              testing::HasSubstr("1 of 2 oracles judged cases\n  no gap: tight: 1 judged, 3 exempt "
+                                 "(most often: the node is down)\n"));
+  EXPECT_THAT(reports::CampaignJson(report), testing::HasSubstr("\"the node is down\": 3"));
+  for (const char* part : {">blind<", "○ none", ">25 %<", "3: the node is down"})
+    EXPECT_THAT(reports::CampaignPage(report), testing::HasSubstr(part));
 }
 
 TEST(ReportBuilder, TheOrderOfRunsChangesNothing) {

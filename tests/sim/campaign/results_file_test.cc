@@ -50,6 +50,7 @@ RunRecord SomeRun(uint64_t seed) {
   run.unknown = 6;
   run.not_done = 7;
   run.counters = {{"entries", 8}, {"probed_images", 9}};
+  run.oracles = {{"no gap", {5, {{"the node is down", 2}}}}, {"size limit", {1}}};
   run.latencies["paused"] = {3, Milliseconds(12), Milliseconds(11), Milliseconds(10)};
   run.rerun = true;
   run.ended_ms = 10;

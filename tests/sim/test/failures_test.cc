@@ -83,6 +83,18 @@ TEST(Failures, OraclesFailAtTheirTimes) {
               StartsWith("late"));
 }
 
+TEST(Failures, OraclesCountTheirCasesUnlessTheConditionDoes) {
+  const SimBody body = [](Sim& sim) {
+    sim.Nodes(2, [](Node&) {});
+    sim.Finally("plain", [] { return true; });
+    sim.Finally("lenient", [&sim] { return sim.tally("lenient").ExemptIf(true, "why not"); });
+    sim.Run();
+  };
+  const Tallies expected = {
+      {"lenient", {0, {{"why not", 1}}}}, {kNodesRecover, {2}}, {"plain", {1}}};
+  EXPECT_EQ(TestCase("counts", body, {.thorough = true}).Run(1, {}).oracles, expected);
+}
+
 TEST(Failures, ProgressIsRequiredByDefault) {
   const auto answering_for = [](int seconds) {
     return [=](Sim& sim) {
