@@ -46,6 +46,11 @@ std::vector<Restriction> RestrictableChoices(const std::vector<Restriction>& mad
   return choices;
 }
 
+bool HadDiskFault(const DiskCounters& disks) {
+  return std::ranges::any_of(kDiskFaults,
+                             [&](const auto& fault) { return disks.*fault.value > 0; });
+}
+
 auto ExpectationsIn(const std::vector<ScriptedOperation>& operations) {
   return std::ranges::count_if(operations, [](const auto& one) { return !one.expect.empty(); });
 }
@@ -90,9 +95,12 @@ RunReport ScenarioRun::Complete(const Scenario& given) {
   RunReport report = MakeReport();
   AddConditions(given, &report);
   Finish();
-  const bool is_allowed = report.failure.has_value() &&
+  // Damage excuses only the failures that come after it.
+  const bool has_excuse = !scenario_.storage_damage || HadDiskFault(report.disks);
+  const bool is_allowed = report.failure.has_value() && has_excuse &&
                           std::ranges::count(scenario_.may_fail, report.failure->oracle) > 0;
   if (is_allowed) {
+    report.oracles[report.failure->oracle].Exempt("the scenario allows its failure");
     if (!report.allowed_failure.has_value()) report.allowed_failure = report.failure;
     report.failure.reset();
   }
@@ -109,7 +117,9 @@ void ScenarioRun::CheckAcknowledged(const Scenario& given) {
   // A swarm may draw damage that stops the cluster for good before its first answer.
   const bool may_be_silent = given.may_acknowledge_nothing || options_.may_acknowledge_nothing ||
                              (given.swarm && HasLostMajority());
-  if (client_counters().ok > 0 || may_be_silent) return;
+  Tally& runs = judge().tally(kSomethingAcknowledged);
+  if (!runs.JudgedUnless(may_be_silent, "the cluster may never serve")) return;
+  if (client_counters().ok > 0) return;
   judge().Fail(kSomethingAcknowledged,
                "no operation was acknowledged, so the run has tested nothing; if that is intended, "
                "set checks { may_acknowledge_nothing: true }");

@@ -160,6 +160,9 @@ TEST_F(Failures, AFailureThatTheScenarioAllowsIsInTheTraceAndSaysSo) {
   ASSERT_TRUE(trace.failure.has_value());
   EXPECT_EQ(trace.failure->failure.oracle, "durable before visible");
   EXPECT_THAT(trace.failure->explanation, StartsWith("The scenario allows this"));
+  // With `storage_damage`, the failure would have to follow a fault of a disk.
+  scenario.storage_damage = true;
+  EXPECT_TRUE(RunScenario(scenario, 1).failure.has_value());
 }
 
 TEST_F(Failures, ARunThatPassesHasNone) {
