@@ -401,6 +401,7 @@ void ShardCall::OnEnded() {
   } else if (terms.kind == OperationKind::kExec && operation().fate != Fate::kOk) {
     group_.Report(kWatchIsolatesName, FindWrongAbort());
   } else if (terms.kind == OperationKind::kPipelined) {
+    group_.judge.tally(kPipelineOrderName).Judged();
     group_.Report(kPipelineOrderName, FindWrongOrder());
   } else if (terms.kind == OperationKind::kFutureToken) {
     group_.Report(
@@ -412,9 +413,13 @@ void ShardCall::OnEnded() {
 
 std::optional<std::string> ShardCall::FindWrongAbort() const {
   const std::optional<model::KeyEntry> key = model::DecodeKeyEntry(seen_.content);
-  if (!key.has_value() || key->expires_at_ms != 0) return std::nullopt;
+  Tally& aborts = group_.judge.tally(kWatchIsolatesName + std::string(": aborts"));
+  if (aborts.ExemptIf(!key.has_value(), "the key did not exist") ||
+      aborts.ExemptIf(key->expires_at_ms != 0, "the key may have expired"))
+    return std::nullopt;
   // A key that was written before all nodes had data format 15 has no version of its own.
-  if (seen_.key != object() && key->version == 0) return std::nullopt;
+  if (!aborts.JudgedUnless(seen_.key != object() && key->version == 0, "the key has no version"))
+    return std::nullopt;
   return FindNeedlessAbort(group_.history.of(terms.handle.object),
                            group_.history.at(terms.watch->terms.handle), operation());
 }

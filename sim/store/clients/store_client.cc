@@ -127,6 +127,7 @@ std::vector<std::string> StoreClient::Scan(const std::string& what,
     group_->Report(kListingsName, what + " returned the cursor " + *page->cursor + " twice");
     return found;
   }
+  group_->judge.tally(kListingsName).JudgedUnless(!page.has_value(), "the listing was cut short");
   if (const auto wrong = FindWrongListing(found, expected(), /*is_whole=*/page.has_value()))
     group_->Report(kListingsName, what + " " + *wrong);
   return found;
@@ -229,6 +230,7 @@ void StoreClient::EndCall(Call& call) {
   call.OnEnded();
   CheckExpectedAnswer(call.terms.expect, history, handle, &group_->judge);
   if (call.terms.watch == nullptr || operation.fate != Fate::kOk) return;
+  group_->judge.tally(kWatchIsolatesName).Judged();
   const std::string_view key = operation.commands[0].Key(0);
   group_->Report(
       kWatchIsolatesName,

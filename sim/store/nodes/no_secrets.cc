@@ -28,6 +28,7 @@ bool IsDistinctive(const std::string& password) {
 }  // namespace
 
 void CheckNoSecret(NodeCluster& cluster, const std::string& program, std::string_view text) {
+  cluster.tally(kNoSecretName).Judged();
   const auto check = [&](std::string_view secret, const char* what) {
     if (text.find(secret) == text.npos) return;
     cluster.judge().Fail(kNoSecretName, program + " prints " + what + ": " + std::string(text));

@@ -129,7 +129,10 @@ void NodeCluster::Terminate(NodeId machine) {
   const Duration limit = (drain_max.ns > 0 ? drain_max : kDrainMaxByDefault) + kExitWithin;
   queue_.Schedule(now() + limit, kWorld, EventKind::kWorld,
                   [this, &target, limit, start = target.starts(), sent = now()] {
-                    if (target.busy() && target.starts() == start && status_.FaultFreeSince(sent))
+                    Tally& stops = tally(kExitsName + std::string(": after SIGTERM"));
+                    if (!stops.JudgedUnless(!status_.FaultFreeSince(sent), "a fault is in effect"))
+                      return;
+                    if (target.busy() && target.starts() == start)
                       judge_.Fail(kExitsName, target.name() + " still runs " + ToString(limit) +
                                                   " after SIGTERM");
                   });
@@ -176,7 +179,8 @@ void NodeCluster::OnEnd(NodeId machine, const ProcessEnd& end) {
   const bool disk_has_failed = std::exchange(station.disk_faults, disk_faults) < disk_faults ||
                                disk.armed().full || disk.damaged();
   const bool was_terminated = std::exchange(station.terminated, 0) != 0;
-  if (!end.code.has_value() || station.misconfigured) return;
+  if (!end.code.has_value()) return;
+  if (!tally(kExitsName).JudgedUnless(station.misconfigured, "the node is set up wrongly")) return;
   const bool may_leave = was_terminated || !status_.IsSettledMember(machine);
   if ((*end.code == 0 && may_leave) || (*end.code == 1 && disk_has_failed)) return;
   judge_.Fail(kExitsName, station.computer->name() + " exits with " + std::to_string(*end.code) +

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <set>
 #include <utility>
 
 #include "sim/store/nodes/node_cluster.h"
@@ -44,6 +45,20 @@ void CallFirst(Hook first, Hook* hook) {
   };
 }
 
+// Collects the names of the objects on which a process with Role::kTwin votes.
+struct TwinVotes final : ShardObserver {
+  void OnState(std::string_view object, EntryId, const AcceptorState&) override {
+    objects.emplace(object);
+  }
+  void OnChosen(std::string_view, EntryId, const Value&) override {}
+  void OnRecovering(std::string_view, EntryId) override {}
+  void OnAnnounced() override {}
+  void OnElementsDiffer(std::string_view, EntryId) override {}
+  void OnElementsDropped(std::string_view) override {}
+
+  std::set<std::string> objects;
+};
+
 }  // namespace
 
 // The replica in one shard's directory. Faults and the operator change that directory while the
@@ -52,7 +67,8 @@ class NodeReplicas::Folder final : public ObservedReplica {
  public:
   Folder(NodeReplicas* all, NodeId node, ShardId shard, DiskModel* disk)
       : ObservedReplica(all, node, shard, disk,
-                        std::string(kDataDirectory).substr(1) + "/" + FolderOfShard(shard), 0) {}
+                        std::string(kDataDirectory).substr(1) + "/" + FolderOfShard(shard), 0),
+        all_(*all) {}
 
   void OnDurablePath(std::string_view path, uint64_t offset, std::string_view bytes) {
     if (path.starts_with(folder_)) OnDurableBytes(path.substr(folder_.size()), offset, bytes);
@@ -65,8 +81,8 @@ class NodeReplicas::Folder final : public ObservedReplica {
   }
 
   void OnOpening(const storage::StoreOptions& options) {
-    // The operator, or the stale directory of another shard, may make an intact store distrust its
-    // votes.
+    // The operator, a twin, or the stale directory of another shard may make an intact store
+    // distrust its votes.
     if (options.memory_lost && !has_found_itself_stale_) OnReplaced();
     const uint64_t salt = SaltOnDisk().value_or(options.salt);
     const uint32_t number = disk_numbers_.try_emplace(salt, disk_number()).first->second;
@@ -96,7 +112,7 @@ class NodeReplicas::Folder final : public ObservedReplica {
   }
 
   void OnStopped(const absl::Status& status, bool refused) override {
-    has_found_itself_stale_ |= absl::IsAborted(status);
+    has_found_itself_stale_ |= absl::IsAborted(status) && !all_.has_accepted_twin_;
     ObservedReplica::OnStopped(status, refused);
   }
 
@@ -105,10 +121,16 @@ class NodeReplicas::Folder final : public ObservedReplica {
     ObservedReplica::OnAnnounced();
   }
 
-  // Chosen values may be lost now, so the ledger is of no use any more.
-  void OnLossAccepted() override { cluster_.oracles().Disable(); }
+  void MarkActive() {
+    if (std::ranges::count(all_.active_, this) == 0) all_.active_.push_back(this);
+  }
+
+  void CheckInvariants() const {
+    if (running() && !stopping() && process().serves()) host->router().CheckInvariants();
+  }
 
   const Network* network = nullptr;  // null unless running()
+  ShardHost* host = nullptr;         // valid while running()
 
  private:
   bool IsOfLog(std::string_view path) const {
@@ -128,6 +150,7 @@ class NodeReplicas::Folder final : public ObservedReplica {
     return std::nullopt;
   }
 
+  NodeReplicas& all_;
   bool is_old_copy_ = false;
   bool has_found_itself_stale_ = false;
   DiskCounters counters_;                      // as of the last start
@@ -141,14 +164,23 @@ class NodeReplicas::Link final : public Network {
   Link(NodeReplicas* all, Folder* folder, ShardHost* host, Router::Context* runtime,
        ShardHost::Hooks* hooks)
       : all_(*all), folder_(folder), network_(*std::exchange(runtime->network, this)) {
-    if (folder == nullptr) return;
+    if (folder == nullptr) {
+      hooks->on_opened = [this, own = hooks->on_opened](ShardContext* context) {
+        const absl::Status status = own(context);
+        context->observer = &twin_votes_;
+        return status;
+      };
+      return;
+    }
     ReplicaSeam seam{};
     seam.executor = runtime->executor;
     seam.shadow = folder->shadow();
     folder->OnProcessStart(&replica_.emplace(seam, folder, host));
     folder->network = &network_;
+    folder->host = host;
     runtime->on_submit = [folder, bound = RequestBoundOf(all->options())](const Request& request,
                                                                           ResultFn* done) {
+      folder->MarkActive();
       // A request may wait for the earlier ones of its connection.
       const auto ahead = static_cast<int64_t>(request.connection == 0 ? 0 : folder->open_calls());
       *done = folder->OnRequest(request, std::move(*done),
@@ -181,13 +213,10 @@ class NodeReplicas::Link final : public Network {
   }
 
   void Send(NodeId to, Frame frame) override {
-    if (all_.oracles().disabled()) return network_.Send(to, std::move(frame));
     if (folder_ != nullptr) {
-      const Hop hop{folder_->node(), folder_->shard_id(), to};
-      for (const Message& single : all_.ObserveFrame(hop, static_cast<const Message&>(*frame)))
-        folder_->OnSend(to, single);
+      ObserveSend(to, static_cast<const Message&>(*frame));
     } else if (Connected(to)) {
-      all_.oracles().Disable();
+      ExemptTwin();
     }
     network_.Send(to, std::move(frame));
   }
@@ -195,6 +224,7 @@ class NodeReplicas::Link final : public Network {
   void SetHandler(Handler handler) override {
     if (folder_ == nullptr || handler == nullptr) return network_.SetHandler(std::move(handler));
     network_.SetHandler([this, handler = std::move(handler)](NodeId from, Frame frame) mutable {
+      folder_->MarkActive();
       all_.ObserveDelivery({from, folder_->shard_id(), folder_->node()}, frame);
       handler(from, std::move(frame));
       all_.ObserveEventEnd();
@@ -208,10 +238,27 @@ class NodeReplicas::Link final : public Network {
   }
 
  private:
+  void ObserveSend(NodeId to, const Message& message) {
+    folder_->MarkActive();
+    // A bitmap may answer a bundle of the twin, which nobody has recorded.
+    if (all_.has_accepted_twin_ && std::holds_alternative<RowMessage>(message.body)) return;
+    const Hop hop{folder_->node(), folder_->shard_id(), to};
+    for (const Message& single : all_.ObserveFrame(hop, message)) folder_->OnSend(to, single);
+  }
+
+  void ExemptTwin() {
+    Oracles& oracles = all_.oracles();
+    all_.has_accepted_twin_ = true;
+    oracles.ExemptInterval("a node has two processes");
+    for (const std::string& object : std::exchange(twin_votes_.objects, {}))
+      oracles.ExemptObject(oracles.ledger().Of(object), "a second process has voted on the object");
+  }
+
   NodeReplicas& all_;
   Folder* const folder_;
   Network& network_;
   std::optional<NativeReplica> replica_;
+  TwinVotes twin_votes_;
 };
 
 struct NodeReplicas::Machine final : ShardTap {
@@ -303,7 +350,13 @@ void NodeReplicas::OnStopBegun(NodeId node) {
 }
 
 void NodeReplicas::OnEventEnded() {
+  for (const Folder* folder : active_) folder->CheckInvariants();
+  active_.clear();
   ObserveEventEnd();
+  if (has_accepted_twin_ && !cluster_.status().is_disturbed_by_operator()) {
+    has_accepted_twin_ = false;
+    oracles().ExemptInterval(nullptr);
+  }
   if (is_operator_disturbing_ != cluster_.status().is_disturbed_by_operator()) {
     is_operator_disturbing_ = !is_operator_disturbing_;
     for (const NodeId node : all_nodes()) {

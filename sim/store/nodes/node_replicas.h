@@ -8,6 +8,7 @@
 
 #include <map>
 #include <memory>
+#include <vector>
 
 #include "sim/store/library.h"
 #include "sim/store/oracles/observed_cluster.h"
@@ -26,8 +27,9 @@ class NodeReplicas final : public ObservedCluster {
     // The processes are not observed, because no member may talk to them. This is the default for
     // other machines. The data that a member had before counts as set aside.
     kStranger,
-    // The processes duplicate a member. The ledger has one platter for each node, so the oracles
-    // are disabled if any node accepts such a process.
+    // The processes duplicate a member. The ledger has one platter for each node, so if any node
+    // accepts such a process, the objects on which it votes are exempt. So are all events until the
+    // operator's disturbance ends.
     kTwin,
   };
 
@@ -66,6 +68,8 @@ class NodeReplicas final : public ObservedCluster {
   std::map<NodeId, std::unique_ptr<Machine>> machines_;
   Instant next_tick_;
   bool is_operator_disturbing_ = false;
+  bool has_accepted_twin_ = false;  // during the current disturbance
+  std::vector<Folder*> active_;  // the replicas that have had a message or a request in this event
 };
 
 }  // namespace paxosstore::sim

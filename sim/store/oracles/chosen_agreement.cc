@@ -21,6 +21,7 @@ class ChosenAgreement final : public Oracle {
   using Oracle::Oracle;
 
   void OnQuorum(const ObjectTrack& object, EntryId entry, const AcceptTrack& accept) override {
+    tally().Judged();
     const EntryTrack& track = object.At(entry);
     if (!track.chosen) return;
     Fail(EntryInWords(object, entry) + "value " + ToString(track.chosen_id) +
@@ -71,6 +72,7 @@ class ChosenAgreement final : public Oracle {
  private:
   void CheckId(const ObjectTrack& object, EntryId entry, const EntryTrack& track, NodeId node,
                ProposalId id, std::string_view how) {
+    tally().Judged();
     if (track.chosen && track.chosen_id == id) return;
     const std::string who = "node " + ToString(node) + " " + std::string(how) + " value " +
                             ToString(id) + " as chosen, but ";

@@ -32,6 +32,7 @@ class ChosenKept final : public Oracle {
   void OnVotersChange(NodeId node, const ObjectTrack& object, const char* occasion) override {
     const uint64_t entry = object.NewestChosen();
     if (entry == 0) return;
+    tally().Judged();
     const EntryTrack& track = object.entries[entry - 1];
     const auto votes_without_it = [&](NodeId replica) {
       const NodeTrack& one = object.nodes[IndexOf(replica)];

@@ -80,6 +80,10 @@ struct ObjectClaims {
 struct NodeClaims {
   // The number of times that the replica's store has been opened.
   uint64_t life = 0;
+  // True if the store was last opened on a disk that had gone back to an earlier state, and could
+  // not know that. The replica is then not bound by what it had shown or used before. This also
+  // holds for a guest, whose losses of data are not reported.
+  bool may_have_forgotten = false;
   ConfigurationId counts_by;
   // The newest configuration that the replica has ever used, even before a restart or a data loss.
   ConfigurationId newest_known;
@@ -105,11 +109,6 @@ class ClaimBook {
  public:
   // Creates an empty record for `shard`. All pointers must outlive it.
   ClaimBook(Ledger* ledger, const Placement* placement, ShardId shard);
-
-  // Disables Oracle::FailClaim for the rest of the run. Call it if a replica may have lost data
-  // without knowing it, because its statements may then be false without a bug.
-  void Exempt() { exempt_ = true; }
-  bool exempt() const { return exempt_; }
 
   NodeClaims& Of(NodeId node) { return nodes_[IndexOf(node)]; }
   // Returns the record of `object`, and creates it if necessary. The reference stays valid as long
@@ -142,7 +141,6 @@ class ClaimBook {
   Ledger* const ledger_;
   const Placement* const placement_;
   const ShardId shard_;
-  bool exempt_ = false;
   // All configurations of the shard so far, indexed by configuration id.
   std::vector<Configuration> known_;
   std::vector<NodeClaims> nodes_;

@@ -33,6 +33,7 @@ class DurableBeforeVisible final : public Oracle {
 
   void OnAnswer(NodeId node, const ObjectTrack& object, EntryId version) override {
     if (version.value() == 0) return;
+    tally().Judged();
     if (version.value() > object.entries.size() || !object.At(version).chosen) {
       FailAt(object, version, node,
              "answers a client, but no majority of platters holds the entry");
@@ -41,6 +42,7 @@ class DurableBeforeVisible final : public Oracle {
 
  private:
   void CheckState(NodeId node, const ObjectTrack& object, EntryId entry, const SentState& state) {
+    tally().Judged();
     const EntryTrack& track = object.At(entry);
     const Ballot promise = track.durable_promise[IndexOf(node)];
     if (state.promised > promise) {
@@ -84,22 +86,28 @@ class DurableClaims final : public Oracle {
   void OnOpened(ObservedReplica& self) override {
     const Generations& stored = self.claims().generations;
     const ConfigurationId used = std::exchange(used_[self], stored.configuration.id);
-    if (self.damaged() || !stored.knows_all || stored.configuration.id >= used) return;
+    former_blank_[self] = 0;
+    if (!stored.knows_all || !stored_.JudgedUnless(self.damaged(), "the disk has lost data"))
+      return;
+    if (stored.configuration.id >= used) return;
     Fail(self, "has used configuration " + ToString(used) +
                    ", which its disk does not hold: it holds " + ToString(stored.configuration.id));
   }
 
-  // A reply that waits for a sync may still have the id, when the platter has already dropped it.
+  // The confirmation of a generation waits for a sync. It may still have the id of the empty disk,
+  // when the platter has already dropped that id.
   void OnNewReplica(ObservedReplica& self) override {
     former_blank_[self] = self.StoredGenerations().value_or(Generations()).blank;
   }
+  void OnRejoined(ObservedReplica& self, const Generations&) override { OnNewReplica(self); }
 
   void OnDeleted(ObservedReplica& self) override { used_[self] = {}; }
 
   // A node that has deleted its replica must still know where the shard has gone.
   void OnServing(ObservedReplica& self) override {
     const ConfigurationId newest = self.claims().newest_known;
-    if (newest == ConfigurationId() || !self.IsUnharmed()) return;
+    if (newest == ConfigurationId()) return;
+    if (!stored_.JudgedUnless(!self.IsUnharmed(), "the disk has lost data")) return;
     const ConfigurationId known = self.process().standing().members.id;
     if (known >= newest) return;
     Fail(self,
@@ -122,17 +130,20 @@ class DurableClaims final : public Oracle {
   void OnSend(const Hop& hop, const Message& message) override {
     const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
     if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
-      if (beat->log_upto <= self.StoredLogEnd() || !self.DiskIsSound()) return;
-      FailClaim(self, "says that its log is durable up to record " +
-                          std::to_string(beat->log_upto) + ", but its platter ends at " +
-                          std::to_string(self.StoredLogEnd()));
+      if (log_end_.ExemptIf(self.is_guest(), "the replica is a guest")) return;
+      const bool may_be_damaged = !self.KeepsWrites() || self.HasSeenDiskError();
+      if (!log_end_.JudgedUnless(may_be_damaged, "the disk has damaged files or errors")) return;
+      if (beat->log_upto <= self.StoredLogEnd()) return;
+      Fail(self, "says that its log is durable up to record " + std::to_string(beat->log_upto) +
+                     ", but its platter ends at " + std::to_string(self.StoredLogEnd()));
     } else if (const auto* notice = std::get_if<MembersNotice>(&message.body)) {
       const ConfigurationId id = notice->configuration.id;
       if (!notice->taken_over || id <= self.claims().taken_over) return;
       CheckStored(self, "a takeover",
                   [id](const Generations& stored) { return stored.taken_over >= id; });
     } else if (const auto* rejoin = std::get_if<RejoinReply>(&message.body)) {
-      if (rejoin->blank == 0 || rejoin->blank == former_blank_[self]) return;
+      const bool confirms = rejoin->known != Generation() && !rejoin->refused;
+      if (rejoin->blank == 0 || (confirms && rejoin->blank == former_blank_[self])) return;
       CheckStored(self, "the id of its empty disk",
                   [&](const Generations& stored) { return stored.blank == rejoin->blank; });
     }
@@ -141,11 +152,15 @@ class DurableClaims final : public Oracle {
  private:
   void CheckStored(const ObservedReplica& self, const char* what,
                    absl::FunctionRef<bool(const Generations&)> holds) {
+    if (stored_.ExemptIf(self.is_guest(), "the replica is a guest")) return;
     const std::optional<Generations> stored = self.StoredGenerations();
-    if (!stored.has_value() || holds(*stored)) return;
-    FailClaim(self, std::string("acts on ") + what + " that its platter does not hold");
+    if (!stored_.JudgedUnless(!stored.has_value(), "the disk has damaged files")) return;
+    if (holds(*stored)) return;
+    Fail(self, std::string("acts on ") + what + " that its platter does not hold");
   }
 
+  Tally& stored_ = tally("members and generations");
+  Tally& log_end_ = tally("the end of the log");
   PerReplica<ConfigurationId> used_;  // the last configuration that each store has used
   PerReplica<uint64_t>
       former_blank_;  // the id on the platter of an empty disk when it began to vote

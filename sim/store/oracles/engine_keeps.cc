@@ -34,8 +34,9 @@ class EngineKeeps final : public Oracle {
     told->second.dropped = EntryId();
     const EntryId durable = told->second.durable;
     const EntryId applied = self.process().Applied(object.name);
-    if (applied >= durable || !self.DiskIsSound()) return;
-    if (self.process().MayBeMadeAnew(object.name, durable)) return;
+    if (tally().ExemptIf(!self.DiskIsSound(), "the disk has lost data or returned errors")) return;
+    tally().Judged();
+    if (applied >= durable || self.process().MayBeMadeAnew(object.name, durable)) return;
     Fail(self, "has " + object.name + " as of entry " + ToString(applied) +
                    ", and had it durably as of " + ToString(durable));
   }

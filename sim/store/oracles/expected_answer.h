@@ -29,7 +29,9 @@ inline void CheckExpectedAnswer(const std::vector<std::string>& expect, const Hi
                                 History::Handle ended, Judge* judge) {
   const Operation& operation = history.at(ended);
   const auto is_met = [&](const std::string& outcome) { return HasOutcome(operation, outcome); };
-  if (expect.empty() || std::ranges::any_of(expect, is_met)) return;
+  if (expect.empty()) return;
+  judge->tally(kExpectedAnswerName).Judged();
+  if (std::ranges::any_of(expect, is_met)) return;
   std::string what =
       "an operation has another outcome than the scenario expects: " + ToString(operation) +
       "\n  expected: " + absl::StrJoin(expect, " or ") + "\n  seen: " + WhatHappened(operation);

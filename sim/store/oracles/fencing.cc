@@ -5,6 +5,7 @@
 // 2. A replica does not help another one to rejoin while it has voted for a change of members. The
 //    change may be chosen, and then a new member may have received the forgotten votes.
 // 3. No two disks of a node vote under one generation.
+#include <algorithm>
 #include <map>
 #include <tuple>
 
@@ -54,17 +55,23 @@ class FencingRules final : public Oracle {
     // A commit notice may leave at the end of any turn, so it does not count as an answer.
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
     if (paxos != nullptr && paxos->entry == EntryId()) return;
+    tally().Judged();
     if (was_discarded_) FailSend(hop, "answers a generation that it has discarded", message);
   }
 
  private:
   void CheckDisk(const Hop& hop, const Message& vote) {
     const uint32_t disk = cluster().replica(hop.from, hop.shard).disk_number();
-    const uint32_t owner =
-        disks_.try_emplace({hop.from, hop.shard, vote.generation}, disk).first->second;
-    // Generations are unique only if repair is enabled and a majority of the disks is undamaged.
-    if (owner == disk || !cluster().options().store.repair || !cluster().majority_undamaged())
+    std::vector<uint32_t>& voters = disks_[{hop.from, hop.shard, vote.generation}];
+    if (std::ranges::count(voters, disk) > 0) return;
+    voters.push_back(disk);
+    if (disk == 1 && voters.size() == 1) return;  // Only a node with several disks is a case.
+    Tally& disks = tally("one disk for each generation");
+    if (disks.ExemptIf(!cluster().options().store.repair, "the node does not repair lost disks") ||
+        !disks.JudgedUnless(!cluster().majority_undamaged(), "a majority has lost data"))
       return;
+    const uint32_t owner = voters.front();
+    if (owner == disk) return;
     FailSend(hop,
              "votes with its disk " + std::to_string(disk) + " under generation " +
                  ToString(vote.generation) + ", which belongs to its disk " + std::to_string(owner),
@@ -81,8 +88,8 @@ class FencingRules final : public Oracle {
     return voted.has_value() && voted->id > message.configuration;
   }
 
-  // The number of the disk that has voted first under each generation of each replica.
-  std::map<std::tuple<NodeId, ShardId, Generation>, uint32_t> disks_;
+  // The numbers of the disks that have voted under each generation of each replica.
+  std::map<std::tuple<NodeId, ShardId, Generation>, std::vector<uint32_t>> disks_;
   // True if the last delivered message came from a generation that its receiver had discarded.
   bool was_discarded_ = false;
 };

@@ -9,6 +9,11 @@ class SurvivesFullDisk final : public Oracle {
   static constexpr Needs kNeeds = Needs::kReplicas;
   using Oracle::Oracle;
 
+  // A case is a second in which a replica runs with a full disk.
+  void OnTick(ObservedReplica& self) override {
+    if (self.disk().armed().full) tally().Judged();
+  }
+
   void OnStopped(ObservedReplica& self, const absl::Status& status, bool) override {
     if (absl::IsResourceExhausted(status)) Fail(self.name() + ": " + std::string(status.message()));
   }

@@ -27,14 +27,21 @@ class VotesRemembered final : public Oracle {
   static constexpr Needs kNeeds = Needs::kReplicas;
   using Oracle::Oracle;
 
+  void OnOpened(ObservedReplica& self) override {
+    if (self.is_guest()) return;
+    tally("across restarts")
+        .JudgedUnless(self.claims().may_have_forgotten, "the disk may have lost data unnoticed");
+  }
+
   void OnShownVote(const Hop& hop, ObjectClaims& object, const ShownVote& state,
                    std::optional<uint64_t>) override {
     ObservedReplica& self = cluster().replica(hop.from, hop.shard);
+    if (!JudgesClaimOf(self)) return;
     CheckMayVote(self, object, state);
     ShownVote& shown = object.replicas[self.node()].shown;
     if (!Includes(state, shown)) {
-      FailClaim(self, "shows " + VoteInWords(state) + " of " + self.book().TrackOf(object).name +
-                          ", but has shown " + VoteInWords(shown));
+      Fail(self, "shows " + VoteInWords(state) + " of " + self.book().TrackOf(object).name +
+                     ", but has shown " + VoteInWords(shown));
     }
     if (!state.promised.IsNone() && !Includes(shown, state)) shown = state;
   }
@@ -42,6 +49,7 @@ class VotesRemembered final : public Oracle {
   void OnState(NodeId node, const ObjectTrack& object, EntryId entry,
                const AcceptorState& state) override {
     ObservedReplica& self = cluster().replica(node, object);
+    if (!JudgesClaimOf(self)) return;
     CheckMayVote(self, self.book().Of(object), {entry, state.promised, state.accepted});
   }
 
@@ -54,7 +62,7 @@ class VotesRemembered final : public Oracle {
           track.nodes[IndexOf(self.node())].recorded ||
           (inherited != nullptr && inherited->nodes[IndexOf(self.node())].recorded);
       if (is_recorded || !object.replicas[self.node()].to_recover.has_value()) continue;
-      CheckRecovered(self, object, ShownVote{EntryId(1)});
+      if (track.exemption == nullptr) CheckRecovered(self, object, ShownVote{EntryId(1)});
       object.replicas[self.node()].to_recover.reset();
     }
   }
@@ -65,8 +73,8 @@ class VotesRemembered final : public Oracle {
     std::optional<ReplicaClaims::Votes>& to_recover = object.replicas[self.node()].to_recover;
     if (!to_recover.has_value()) return;
     if (!self.claims().has_rejoined) {
-      FailClaim(self, "vouches for its state of " + self.book().TrackOf(object).name +
-                          ", but has lost its votes and has not rejoined");
+      Fail(self, "vouches for its state of " + self.book().TrackOf(object).name +
+                     ", but has lost its votes and has not rejoined");
     }
     CheckRecovered(self, object, state);
     if (self.claims().generations.knows_all) return to_recover.reset();
@@ -88,8 +96,8 @@ class VotesRemembered final : public Oracle {
       missed += "; node " + ToString(other) + " had shown " + VoteInWords(vote);
     }
     if (missed.empty() || HasQuorum(track.members, configuration, witnesses)) return;
-    FailClaim(self, "has lost its votes on " + track.name + ", and continues with " +
-                        VoteInWords(state) + missed);
+    Fail(self, "has lost its votes on " + track.name + ", and continues with " +
+                   VoteInWords(state) + missed);
   }
 };
 STORE_ORACLE(VotesRemembered, "votes are remembered",

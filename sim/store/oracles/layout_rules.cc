@@ -17,6 +17,7 @@ std::map<NodeId, uint32_t> CountSlotsByNode(const LayoutRules::Groups& groups) {
 }  // namespace
 
 void LayoutRules::CheckLegal(ShardId shard, const Configuration& now) {
+  judge_->tally(kLayoutRulesName).Judged();
   if (!now.changed()) return;
   std::set<NodeId>& removed = removed_[shard];
   removed.insert(now.former.begin(), now.former.end());
@@ -29,6 +30,7 @@ void LayoutRules::CheckLegal(ShardId shard, const Configuration& now) {
 }
 
 void LayoutRules::CheckZones(const Configuration& now) {
+  judge_->tally(kLayoutRulesName).Judged();
   if (!now.changed()) return;
   for (const SlotGroup& group : now.AllGroups()) {
     std::set<std::string> zones;
@@ -39,6 +41,7 @@ void LayoutRules::CheckZones(const Configuration& now) {
 }
 
 void LayoutRules::CheckJointQuorums(const Configuration& now) {
+  judge_->tally(kLayoutRulesName).Judged();
   for (const SlotGroup& group : now.AllGroups()) {
     if (group.nodes.size() != 4) continue;
     std::vector<NodeId> sharing;
@@ -63,6 +66,7 @@ std::set<std::string> LayoutRules::RegionsOf(const SlotGroup& group) const {
 }
 
 void LayoutRules::CheckRegionsKept(const Groups& before, const Groups& after) {
+  judge_->tally(kLayoutRulesName).Judged();
   for (const SlotGroup& was : before) {
     for (const SlotGroup& is : after) {
       const uint32_t slot = std::max(was.slots.first, is.slots.first);
@@ -75,6 +79,7 @@ void LayoutRules::CheckRegionsKept(const Groups& before, const Groups& after) {
 }
 
 void LayoutRules::CheckEven(const Groups& groups) {
+  judge_->tally(kLayoutRulesName).Judged();
   const std::map<NodeId, uint32_t> held = CountSlotsByNode(groups);
   for (const auto& [node, many] : held) {
     for (const auto& [other, few] : held) {
@@ -89,6 +94,7 @@ void LayoutRules::CheckEven(const Groups& groups) {
 }
 
 void LayoutRules::CheckPartners(const Groups& groups) {
+  judge_->tally(kLayoutRulesName).Judged();
   const std::map<NodeId, uint32_t> held = CountSlotsByNode(groups);
   for (const auto& one : held) {
     for (const auto& other : held) {

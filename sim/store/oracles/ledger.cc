@@ -118,6 +118,7 @@ ObjectTrack& Ledger::Of(std::string_view object) {
   } else if (const ObjectTrack* inherited = DefaultOf(added.slot)) {
     added.entries = inherited->entries;
     added.nodes = inherited->nodes;
+    added.exemption = inherited->exemption;
     for (NodeTrack& node : added.nodes) {
       node.recorded = false;
       // Only the platters are inherited. A node may have loaded the object at an earlier state.

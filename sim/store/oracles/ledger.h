@@ -136,7 +136,8 @@ struct ObjectTrack {
   // The records of the object's log entries. Entry e is at index e-1.
   std::vector<EntryTrack> entries;
   std::array<NodeTrack, kNodesMax> nodes{};
-  uint32_t index = 0;  // the position in Ledger::objects
+  uint32_t index = 0;               // the position in Ledger::objects
+  const char* exemption = nullptr;  // why the object is not judged (Oracles::ExemptObject), or null
 
   // Returns the record of `entry`, and extends `entries` up to it if necessary.
   EntryTrack& At(EntryId entry);

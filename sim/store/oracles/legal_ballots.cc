@@ -25,13 +25,14 @@ class LegalBallots final : public Oracle {
 
   void OnBallot(ObservedReplica& self, ObjectClaims& object, EntryId entry, Ballot ballot,
                 const Value* previous) override {
+    tally().Judged();
     const char* const why = ballot.IsOrdinary()    ? CheckOrdinary(self, object, ballot)
                             : ballot.IsUnanimous() ? CheckUnanimous(self, ballot)
                                                    : CheckFast(self, object, entry, previous);
     object.replicas[self.node()].attempted = entry;
     if (why == nullptr) return;
-    FailClaim(self, "uses ballot " + ToString(ballot) + " for " + self.book().TrackOf(object).name +
-                        " entry " + ToString(entry) + ", but " + why);
+    Fail(self, "uses ballot " + ToString(ballot) + " for " + self.book().TrackOf(object).name +
+                   " entry " + ToString(entry) + ", but " + why);
   }
 
   void OnState(NodeId node, const ObjectTrack& object, EntryId entry,
@@ -39,9 +40,10 @@ class LegalBallots final : public Oracle {
     // Check only new votes. Only a new vote makes the accepted and the promised ballot equal.
     if (state.accepted.IsNone() || state.accepted != state.promised) return;
     ObservedReplica& self = cluster().replica(node, object);
+    if (!JudgesClaimOf(self)) return;
     const auto fail = [&](const std::string& why) {
-      FailClaim(self, "votes at ballot " + ToString(state.accepted) + " for " + object.name +
-                          " entry " + ToString(entry) + ", but " + why);
+      Fail(self, "votes at ballot " + ToString(state.accepted) + " for " + object.name + " entry " +
+                     ToString(entry) + ", but " + why);
     };
     EntryId& unanimous_vote = self.book().Of(object).replicas[node].unanimous_vote;
     if (unanimous_vote == entry && !state.accepted.IsOrdinary())
@@ -50,6 +52,10 @@ class LegalBallots final : public Oracle {
     const ConfigurationId configuration = self.claims().counts_by;
     if (state.accepted.IsUnanimous() && ConfigurationOf(state.accepted) != configuration)
       fail("uses configuration " + ToString(configuration));
+  }
+
+  void OnOpened(ObservedReplica& self) override {
+    if (self.claims().may_have_forgotten) used_[self] = {};
   }
 
   void OnNewReplica(ObservedReplica& self) override { used_[self].life_of_unanimous.clear(); }

@@ -35,6 +35,21 @@ void NoteVotesToRecover(NodeId node, ObjectClaims& object) {
   object.replicas[node].to_recover = std::move(votes);
 }
 
+// Returns true if a value was proposed for the object after all that its replicas' disks hold now.
+bool HasLostAccept(const ObjectTrack& object) {
+  std::pair<uint64_t, Ballot> held;
+  for (const NodeId node : object.members.newest()) {
+    const NodeTrack& one = object.nodes[IndexOf(node)];
+    held = std::max(held, {one.held_chosen, one.held_accept});
+  }
+  for (uint64_t index = held.first; index < object.entries.size(); ++index) {
+    for (const AcceptTrack& accept : object.entries[index].accepts) {
+      if (index > held.first || accept.ballot != held.second) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 ObservedReplica::ObservedReplica(ObservedCluster* cluster, NodeId node, ShardId shard,
@@ -52,6 +67,10 @@ ObservedReplica::ObservedReplica(ObservedCluster* cluster, NodeId node, ShardId 
   const auto on_discard = [this](std::string_view object) {
     oracles_.Notify<&Oracle::OnDiscard>(node_, object);
   };
+  const auto has_moved = [this](std::string_view object) {
+    return !std::ranges::all_of(book_.configurations(),
+                                [&](const Configuration& one) { return one.Holds(node_, object); });
+  };
   shadow_ = std::make_unique<StoreShadow>(
       StoreShadow::Options{.name = name(),
                            .judge = &oracles_.judge(),
@@ -59,7 +78,8 @@ ObservedReplica::ObservedReplica(ObservedCluster* cluster, NodeId node, ShardId 
                            .digests = &cluster->element_digests_,
                            .read_one_batch_in = cluster->options().read_one_batch_in,
                            .seed = salt,
-                           .on_discard = on_discard});
+                           .on_discard = on_discard,
+                           .has_moved = has_moved});
   if (cluster->options().engines_differ) shadow_->OnFalsified();
 }
 
@@ -68,7 +88,7 @@ ObservedReplica::~ObservedReplica() = default;
 // --- The disk
 
 std::optional<Generations> ObservedReplica::StoredGenerations() const {
-  if (damaged()) return std::nullopt;
+  if (!KeepsWrites()) return std::nullopt;
   const std::string file = folder_ + std::string(storage::MemoryFile::kName);
   const auto bytes = disk_->DurableContents(file, 0, disk_->DurableSize(file).value_or(0));
   if (!bytes.ok()) return Generations();
@@ -83,9 +103,11 @@ EntryId ObservedReplica::FlushedElements(std::string_view object) const {
   return shadow_ == nullptr ? EntryId() : shadow_->DurableElements(object);
 }
 
-bool ObservedReplica::DiskHasLied() const {
-  const DiskCounters& counters = disk_->counters();
-  return counters.lying_syncs + counters.lost_writes + counters.misdirected_writes > 0;
+bool ObservedReplica::KeepsWrites() const {
+  const DiskCounters& faults = disk_->counters();
+  return faults.lying_syncs + faults.lost_writes + faults.misdirected_writes + faults.flipped_bits +
+             faults.lost_files ==
+         0;
 }
 
 bool ObservedReplica::ReportsMissingData() const {
@@ -191,19 +213,22 @@ absl::Status ObservedReplica::OnOpened() {
   // each start.
   if (generations().own != Generation()) CheckJoinAfterLoss(generations().configuration);
   if (!generations().announced) FollowNewLog();
-  if (old_disk_ || is_guest()) book_.Exempt();
   RecordOpened(generations());
   return LoadAll();
 }
 
 void ObservedReplica::RecordOpened(const Generations& generations) {
   ++claims().life;
+  const uint64_t lies = disk_->counters().bytes_lied_away + disk_->counters().lost_writes;
+  const bool was_lied_to = std::exchange(lies_before_, lies) != lies;
+  claims().may_have_forgotten = old_disk_ || is_guest() || (was_lied_to && generations.announced);
   claims().counts_by = {};  // OnMembers follows if the members have changed.
   claims().generations = generations;
   claims().has_rejoined = generations.announced;
   claims().has_learnt_while_empty = false;
   claims().listed_by.reset();
   for (ObjectClaims& object : book_.objects()) {
+    if (claims().may_have_forgotten) ForgetShown(node_, object);
     ReplicaClaims& replica = object.replicas[node_];
     replica.read.reset();
     replica.attempted = replica.unanimous_vote = replica.durable_elements = {};
@@ -417,7 +442,20 @@ void ObservedReplica::OnAnnounced() {
   }
 }
 
-void ObservedReplica::OnLossAccepted() { book_.Exempt(); }
+// The operator gives up only what no disk holds any more. Everything else is still judged.
+void ObservedReplica::OnLossAccepted() {
+  for (ObjectTrack& object : oracles_.ledger().objects()) {
+    const MembersTrack& members = object.members;
+    const auto votes = [&object](NodeId node) { return !object.nodes[IndexOf(node)].recovering; };
+    if (members.shard != shard_ || members.IsQuorum(members.configurations.size() - 1, votes))
+      continue;
+    if (HasLostAccept(object)) oracles_.ExemptObject(object, "the operator has accepted its loss");
+    // Without a quorum, no pending value can be decided before a replica votes again.
+    std::optional<ReplicaClaims::Votes>& to_recover = book_.Of(object).replicas[node_].to_recover;
+    if (!to_recover.has_value()) continue;
+    for (auto& [other, vote] : *to_recover) vote.accepted = {};
+  }
+}
 
 // A node with an empty disk may vote without rejoining only if it was added after the disk was
 // emptied. It had left the group before that, so its earlier votes do not matter any more.

@@ -64,7 +64,7 @@ class ObservedReplica : public ReplicaEvents {
   // Returns true if a fault or the operator may have changed or lost durable data.
   bool damaged() const { return disk_->damaged() || was_replaced_; }
   // Returns the replica's durable Generations (its record of data losses and of the members), or
-  // nullopt if the disk is damaged.
+  // nullopt unless KeepsWrites().
   virtual std::optional<Generations> StoredGenerations() const;
   // Returns the sequence number of the last log record that is durable on the replica's disk.
   virtual uint64_t StoredLogEnd() const;
@@ -73,8 +73,9 @@ class ObservedReplica : public ReplicaEvents {
   EntryId FlushedElements(std::string_view object) const;
   // Whether the disk has neither been damaged nor returned an error.
   bool DiskIsSound() const { return !damaged() && disk_->errors_given() == 0; }
-  // Whether the disk has ever confirmed a write or a sync that it did not perform correctly.
-  virtual bool DiskHasLied() const;
+  // Returns true if no fault has hit single files of the disk. A disk that was only emptied or
+  // rolled back as a whole still holds all that was synced since.
+  bool KeepsWrites() const;
   // Whether the replica's own statistics say that it lacks data of at least one object.
   virtual bool ReportsMissingData() const;
   // Returns true if the disk is sound and is trusted to honour syncs.
@@ -177,6 +178,8 @@ class ObservedReplica : public ReplicaEvents {
   bool was_replaced_ = false;
   // True if the disk was rolled back without notifying the store, until the next start is checked.
   bool old_disk_ = false;
+  // The sum of the disk's counters of confirmed but lost data, when the store was last opened.
+  uint64_t lies_before_ = 0;
   // True from when the node gives the shard away until it next opens an empty store.
   bool given_away_ = false;
   // True from when the disk is wiped until the replica has rejoined or was added again.

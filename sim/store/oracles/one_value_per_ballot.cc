@@ -12,6 +12,7 @@ class OneValuePerBallot final : public Oracle {
 
   void OnValueOfBallot(const ObjectTrack& object, EntryId entry, Ballot ballot,
                        ProposalId id) override {
+    tally().Judged();
     const AcceptTrack* const known = object.At(entry).Find(ballot);
     if (known == nullptr || known->id == id) return;
     Fail(object.name + " entry " + ToString(entry) + ": ballot " + ToString(ballot) +

@@ -215,9 +215,9 @@ class Oracle {
   void Fail(std::string what) const;
   void Fail(const ObservedReplica& replica, const std::string& what) const;
   void FailSend(const Hop& hop, const std::string& what, const Message& message) const;
-  // Like Fail, unless a replica of the shard may have lost data without knowing it, or is a guest.
-  // A claim may then be false without a bug.
-  void FailClaim(const ObservedReplica& replica, const std::string& what) const;
+  // Counts a claim of `replica` as one case. Returns false if it is exempt, because the replica is
+  // a guest, which does not report all steps that lead to its claims.
+  bool JudgesClaimOf(const ObservedReplica& replica) const;
 
  private:
   friend class Oracles;
@@ -225,6 +225,7 @@ class Oracle {
 
   const Context context_;
   Tally& tally_ = context_.judge->tally(context_.name);
+  bool is_exempt_ = false;    // Oracles sets this while the failures of this oracle do not count.
   bool has_ignored_ = false;  // This tells Oracles::Notify not to report the last event again.
 };
 
@@ -238,6 +239,8 @@ struct OracleClass {
 
 // Adds a class to all runs, before main begins. Returns true.
 bool AddOracleClass(const OracleClass& added);
+// Returns true if the oracle `name` has a class that needs only Needs::kVotes.
+bool JudgesVotes(std::string_view name);
 
 // Makes `Class` judge every run that meets its kNeeds. `name` and `promise` are as for
 // ORACLE_PROMISE.

@@ -90,9 +90,17 @@ bool AddOracleClass(const OracleClass& added) {
   return true;
 }
 
+bool JudgesVotes(std::string_view name) {
+  return std::ranges::any_of(OracleClasses(), [name](const OracleClass& one) {
+    return one.needs == Needs::kVotes && one.name == name;
+  });
+}
+
 Instant Oracle::Now() const { return cluster().Now(); }
 
-void Oracle::Fail(std::string what) const { context_.judge->Fail(context_.name, std::move(what)); }
+void Oracle::Fail(std::string what) const {
+  if (!is_exempt_) context_.judge->Fail(context_.name, std::move(what));
+}
 
 void Oracle::Fail(const ObservedReplica& replica, const std::string& what) const {
   Fail(replica.name() + " " + what);
@@ -103,12 +111,8 @@ void Oracle::FailSend(const Hop& hop, const std::string& what, const Message& me
        ToString(message));
 }
 
-void Oracle::FailClaim(const ObservedReplica& replica, const std::string& what) const {
-  const auto was_lied_to = [&](NodeId node) {
-    return cluster().replica(node, replica.shard_id()).DiskHasLied();
-  };
-  if (!replica.book().exempt() && std::ranges::none_of(cluster().all_nodes(), was_lied_to))
-    Fail(replica, what);
+bool Oracle::JudgesClaimOf(const ObservedReplica& replica) const {
+  return tally().JudgedUnless(replica.is_guest(), "the replica is a guest");
 }
 
 Oracles::Oracles(Judge* judge, History* history, size_t nodes, Ledger::ReplicasOf replicas_of,
@@ -127,9 +131,38 @@ void Oracles::Enable(Needs offered, const std::vector<std::string_view>& only) {
   for (auto& listeners : listeners_) listeners.insert(listeners.end(), added.begin(), added.end());
 }
 
-void Oracles::Disable() {
-  disabled_ = true;
-  for (auto& listeners : listeners_) listeners.clear();
+void Oracles::ExemptObject(ObjectTrack& object, const char* reason) {
+  object.exemption = reason;
+  if (!IsDefaultObject(object.name)) return;
+  for (ObjectTrack& other : ledger_.objects()) {
+    if (other.slot == object.slot) other.exemption = reason;
+  }
+}
+
+void Oracles::ExemptInterval(const char* reason) {
+  interval_exemption_ = reason;
+  for (const auto& oracle : all_) oracle->is_exempt_ = reason != nullptr;
+}
+
+void Oracles::NotifyExempt(const std::vector<Oracle*>& listeners, const char* reason,
+                           absl::FunctionRef<void(Oracle*)> notify) {
+  const Tallies& all = judge().tallies();
+  for (Oracle* const oracle : listeners) {
+    // The tallies of an oracle's rules follow its own.
+    const std::string_view name = oracle->context_.name;
+    boost::container::small_vector<std::pair<const Tallies::value_type*, uint64_t>, 8> before;
+    for (auto at = all.find(name); at != all.end() && at->first.starts_with(name); ++at)
+      before.emplace_back(&*at, at->second.judged);
+    const bool was_exempt = std::exchange(oracle->is_exempt_, true);
+    notify(oracle);
+    oracle->is_exempt_ = was_exempt;
+    oracle->has_ignored_ = false;
+    for (const auto& [named, judged] : before) {
+      if (named->second.judged == judged) continue;
+      Tally& tally = judge().tally(named->first);
+      tally.Exempt(reason, std::exchange(tally.judged, judged) - judged);
+    }
+  }
 }
 
 void Oracles::Unsubscribe(std::vector<Oracle*>* listeners, Oracle* oracle) {

@@ -29,14 +29,22 @@ class Oracles {
   // Creates the oracles that need at most `offered`, unless they exist. A test may restrict that to
   // the names in `only`.
   void Enable(Needs offered, const std::vector<std::string_view>& only = {});
-  // Notifies no oracle for the rest of the run.
-  void Disable();
-  bool disabled() const { return disabled_; }
+
+  // Exempts all later events about `object`, or about its slot if it is a default object. The
+  // oracles still get exempt events, but cannot fail, and their cases count under `reason`.
+  void ExemptObject(ObjectTrack& object, const char* reason);
+  // Exempts all events, until this function is called with null.
+  void ExemptInterval(const char* reason);
 
   // Calls the method `kEvent` of each oracle that overrides it.
   template <auto kEvent, typename... Arguments>
   void Notify(Arguments&&... arguments) {
     std::vector<Oracle*>& listeners = listeners_[kNumberOf<kEvent>];
+    const char* exemption = interval_exemption_;
+    ((exemption = exemption != nullptr ? exemption : ExemptionOf(arguments)), ...);
+    if (exemption != nullptr) [[unlikely]] {
+      return NotifyExempt(listeners, exemption, [&](Oracle* one) { (one->*kEvent)(arguments...); });
+    }
     for (size_t i = 0; i < listeners.size();) {
       Oracle* const oracle = listeners[i];
       (oracle->*kEvent)(arguments...);
@@ -107,6 +115,13 @@ class Oracles {
   template <auto kEvent>
   static inline const size_t kNumberOf = events_++;
 
+  const char* ExemptionOf(const auto&) const { return nullptr; }
+  const char* ExemptionOf(const ObjectTrack& object) const { return object.exemption; }
+  const char* ExemptionOf(const ObjectClaims& object) const {
+    return ledger_.objects()[object.in_ledger].exemption;
+  }
+  void NotifyExempt(const std::vector<Oracle*>& listeners, const char* reason,
+                    absl::FunctionRef<void(Oracle*)> notify);
   static void Unsubscribe(std::vector<Oracle*>* listeners, Oracle* oracle);
   void OnDurableRecord(NodeId node, ObjectTrack& object, const EntryRecord& record);
   void OnDurableState(NodeId node, ObjectTrack& object, EntryId entry, Ballot promised,
@@ -124,7 +139,7 @@ class Oracles {
   Tap tap_;
   StateBook* book_ = nullptr;
   Ledger ledger_;
-  bool disabled_ = false;
+  const char* interval_exemption_ = nullptr;
   size_t next_class_ = 0;  // the first class that Enable has not considered
   std::vector<std::unique_ptr<Oracle>> all_;
   std::vector<std::vector<Oracle*>> listeners_{events_};

@@ -15,6 +15,7 @@ class PromisesMonotone final : public Oracle {
 
   void OnState(NodeId node, const ObjectTrack& object, EntryId entry,
                const AcceptorState& state) override {
+    tally().Judged();
     const NodeTrack& track = object.nodes[IndexOf(node)];
     if (entry.value() <= track.known_chosen) {
       FailAt(object, entry, node,
@@ -82,6 +83,7 @@ class PromisesMonotone final : public Oracle {
 
  private:
   void CheckPromise(NodeId node, const ObjectTrack& object, EntryId entry, Ballot promised) {
+    tally().Judged();
     const Ballot known = object.At(entry).durable_promise[IndexOf(node)];
     if (promised < known) {
       FailAt(

@@ -31,8 +31,8 @@ class ReadQuorum final : public Oracle {
     const ConfigurationId configuration = self.claims().counts_by;
     auto& last = last_read_[self];
     if (configuration == last.first && round <= last.second) {
-      FailClaim(self, "gives a read the number " + std::to_string(round) +
-                          ", but has already reached " + std::to_string(last.second));
+      Fail(self, "gives a read the number " + std::to_string(round) + ", but has already reached " +
+                     std::to_string(last.second));
     }
     last = {configuration, round};
   }
@@ -54,10 +54,11 @@ class ReadQuorum final : public Oracle {
     const NodeClaims& claims = cluster().replica(reader, shard).claims();
     std::optional<ReplicaClaims::Read>& read = object.replicas[reader].read;
     if (!read.has_value() || state.shown_in < claims.counts_by) return;
-    if (round == read->round && state.shown_in > claims.newest_known) {
-      FailClaim(cluster().replica(from, shard),
-                "answers in configuration " + ToString(state.shown_in) + " a query of node " +
-                    ToString(reader) + ", which does not know that configuration");
+    if (round == read->round && state.shown_in > claims.newest_known &&
+        !cluster().replica(from, shard).is_guest()) {
+      Fail(cluster().replica(from, shard), "answers in configuration " + ToString(state.shown_in) +
+                                               " a query of node " + ToString(reader) +
+                                               ", which does not know that configuration");
     }
     const EntryId last = state.accepted.IsNone() ? state.entry.Previous() : state.entry;
     EntryId& lowest = read->answers.try_emplace(from, last).first->second;
@@ -68,10 +69,11 @@ class ReadQuorum final : public Oracle {
     const std::optional<ReplicaClaims::Read> read =
         std::exchange(object.replicas[self.node()].read, {});
     CHECK(read.has_value());
+    tally().Judged();
     unsent_[self].erase(read->round);
     const ObjectTrack& track = self.book().TrackOf(object);
     const auto fail = [&](const std::string& why) {
-      FailClaim(self, "reads " + track.name + " at version " + ToString(version) + ", but " + why);
+      Fail(self, "reads " + track.name + " at version " + ToString(version) + ", but " + why);
     };
     if (version < read->learnt)
       return fail("entry " + ToString(read->learnt) + " was known before the read began");
@@ -81,7 +83,10 @@ class ReadQuorum final : public Oracle {
       fail("only " + std::to_string(confirmed.count()) + " replicas have confirmed that version");
   }
 
-  void OnOpened(ObservedReplica& self) override { unsent_[self].clear(); }
+  void OnOpened(ObservedReplica& self) override {
+    unsent_[self].clear();
+    if (self.claims().may_have_forgotten) last_read_[self] = {};
+  }
 
   void OnNewReplica(ObservedReplica& self) override { last_read_[self] = {}; }
 

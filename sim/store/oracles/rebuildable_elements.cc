@@ -42,7 +42,9 @@ class RebuildableElements final : public Oracle {
   void Check(NodeId discarder, const std::string& object) const {
     const auto needed = needed_.find(object);
     if (needed == needed_.end()) return;
-    const MembersTrack& members = cluster().oracles().ledger().Of(object).members;
+    const ObjectTrack& track = cluster().oracles().ledger().Of(object);
+    if (track.exemption != nullptr) return tally().Exempt(track.exemption);
+    const MembersTrack& members = track.members;
     std::map<NodeId, std::pair<const StoreShadow*, EntryId>> undamaged;
     for (const NodeId node : members.newest()) {
       const StoreShadow* const disk = cluster().replica(node, object).shadow();
@@ -54,6 +56,8 @@ class RebuildableElements final : public Oracle {
         return undamaged.contains(node) && std::apply(counts, undamaged.at(node));
       });
     };
+    const auto any = [](const StoreShadow*, EntryId) { return true; };
+    if (!tally().JudgedUnless(!is_quorum(any), "the undamaged disks are no quorum")) return;
     for (EntryId entry = needed->second.newest; entry > needed->second.first;) {
       entry = entry.Previous();
       if (!is_quorum([&](const StoreShadow*, EntryId durable) { return durable < entry; })) return;

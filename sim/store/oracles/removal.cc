@@ -26,6 +26,7 @@ class HarmlessRemoval final : public Oracle {
 
   void OnInherits(NodeId node, const ObjectTrack& object,
                   const ObjectTrack& default_object) override {
+    tally().Judged();
     const std::string own = HeldState(object, node), inherited = HeldState(default_object, node);
     if (own == inherited) return;
     Fail(object.name + ": node " + ToString(node) + " removes its record at " + own +

@@ -35,10 +35,11 @@ class CompleteRepair final : public Oracle {
     if (query == nullptr) return;
     const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
     if (self.ReportsMissingData()) return;
-    FailClaim(self, "reports that it lacks nothing, but asks for the elements of " + query->object);
+    Fail(self, "reports that it lacks nothing, but asks for the elements of " + query->object);
   }
 
   void OnRejoined(ObservedReplica& self, const Generations& now) override {
+    tally().Judged();
     last_rejoined_[self] = now.own;
     if (replaced_[self]) Fail(self, "rejoins with the votes of a disk that has been replaced");
     const Configuration& configuration = self.book().ConfigurationOf(self.node());
@@ -48,9 +49,12 @@ class CompleteRepair final : public Oracle {
     const auto remembers = [&](NodeId keeper) {
       return keeper == self.node() || cluster().replica(keeper, self.shard_id()).DiskIsSound();
     };
-    if (configuration.id < self.claims().newest_known && std::ranges::all_of(keepers, remembers)) {
-      FailClaim(self, "rejoins in configuration " + ToString(configuration.id) +
-                          ", but has known " + ToString(self.claims().newest_known));
+    if (tally("newest configuration")
+            .JudgedUnless(!std::ranges::all_of(keepers, remembers),
+                          "another keeper may have lost data") &&
+        configuration.id < self.claims().newest_known) {
+      Fail(self, "rejoins in configuration " + ToString(configuration.id) + ", but has known " +
+                     ToString(self.claims().newest_known));
     }
     std::set<NodeId> others(keepers.begin(), keepers.end());
     for (const SlotGroup& group : configuration.AllGroups()) {
@@ -61,11 +65,12 @@ class CompleteRepair final : public Oracle {
   }
 
   void OnKnowsAll(ObservedReplica& self) override {
+    tally().Judged();
     const NodeClaims& claims = self.claims();
     for (const MembersTrack& members : self.book().HistoriesUpTo(claims.counts_by)) {
       if (!IsHolder(members, claims.counts_by, self.node())) continue;
       if (HasQuorum(members, claims.counts_by, claims.listed_by)) continue;
-      FailClaim(self, "claims to know all objects, but no quorum has listed them");
+      Fail(self, "claims to know all objects, but no quorum has listed them");
     }
   }
 

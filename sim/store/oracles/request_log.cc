@@ -70,17 +70,6 @@ void RequestLog::OnChosen(std::string_view name, EntryId entry, const Value& val
   }
 }
 
-bool RequestLog::HasWatch(std::string_view name, const Value& value) {
-  const Object* const object = Find(name);
-  if (object == nullptr) return false;
-  const auto proposal = object->undecided.find(value.id);
-  return proposal != object->undecided.end() &&
-         std::ranges::any_of(proposal->second, [](const Proposed& request) {
-           static const model::CommandSpec* const kWatch = model::LookAt("").spec;
-           return std::ranges::count(request.commands, kWatch, &model::Command::spec) > 0;
-         });
-}
-
 // Returns true if `operation` can be the `request` that was chosen at `entry`. Operations without
 // ids and with equal commands are indistinguishable, and either one may be matched.
 bool RequestLog::CanBe(const Operation& operation, const Proposed& request, EntryId entry) {

@@ -36,10 +36,6 @@ class RequestLog {
                    const std::vector<model::Reply>& replies, Instant now);
   void OnChosen(std::string_view object, EntryId entry, const Value& value);
 
-  // Returns whether the requests that were recorded so far for `value`, an undecided proposal for
-  // `object`, include a WATCH.
-  bool HasWatch(std::string_view object, const Value& value);
-
   // Stores in each operation of `history` the log entry and the position at which it took effect,
   // as hints for the linearizability check. Call it after the oracle "exactly once" has run.
   void AddHints(History* history) const;

@@ -43,8 +43,9 @@ class SafeChanges final : public Oracle {
   using Oracle::Oracle;
 
   void OnChangeProposed(ObservedReplica& self, const Configuration& next) override {
+    tally().Judged();
     const auto fail = [&](const char* why) {
-      FailClaim(self, std::string("proposes a configuration, but ") + why + ": " + ToString(next));
+      Fail(self, std::string("proposes a configuration, but ") + why + ": " + ToString(next));
     };
     const ConfigurationId now = self.claims().counts_by;
     if (next.id != now.Next()) return fail("that does not follow its own configuration");
@@ -59,16 +60,17 @@ class SafeChanges final : public Oracle {
   }
 
   void OnTakenOver(ObservedReplica& self, ConfigurationId before) override {
+    tally().Judged();
     const ConfigurationId now = self.claims().counts_by;
     const auto is_due = [&](const MembersTrack& members) {
       return IsHolder(members, now, self.node()) && LastChange(members, now) > before;
     };
     const auto fail = [&](const std::string& why) {
-      FailClaim(self, "has taken over in configuration " + ToString(now) + ", but " + why);
+      Fail(self, "has taken over in configuration " + ToString(now) + ", but " + why);
     };
     for (ObjectClaims& object : self.book().objects()) {
       const ObjectTrack& track = self.book().TrackOf(object);
-      if (!is_due(track.members)) continue;
+      if (!is_due(track.members) || track.exemption != nullptr) continue;
       const std::string missing = FindMissing(self, object, LastChange(track.members, now));
       if (!missing.empty()) fail("its disk lacks " + missing + " of " + track.name);
     }
@@ -81,17 +83,18 @@ class SafeChanges final : public Oracle {
 
   void OnDeletes(ObservedReplica& self, const MembersTrack& members,
                  const std::string& what) override {
+    if (!JudgesClaimOf(self)) return;
     ConfigurationId left_in = self.claims().counts_by;
     if (IsHolder(members, left_in, self.node()))
-      return FailClaim(self, "deletes " + what + ", which it still holds");
+      return Fail(self, "deletes " + what + ", which it still holds");
     while (left_in != ConfigurationId() && !IsHolder(members, left_in.Previous(), self.node()))
       left_in = left_in.Previous();
     const NodeMask taken_over = TakenOverSince(self, left_in);
     for (ConfigurationId id = left_in; id.value() < members.configurations.size(); id = id.Next()) {
       if (HasQuorum(members, id, taken_over)) return;
     }
-    FailClaim(self, "deletes " + what + ", but no quorum has taken over since configuration " +
-                        ToString(left_in));
+    Fail(self, "deletes " + what + ", but no quorum has taken over since configuration " +
+                   ToString(left_in));
   }
 
  private:
@@ -116,7 +119,8 @@ class SafeChanges final : public Oracle {
     if (held < decided) return "entry " + ToString(decided);
     // The remaining checks allow for disk damage that has destroyed the data again, and for a later
     // entry that has replaced the elements.
-    if (!self.DiskIsSound()) return "";
+    const bool may_be_damaged = !self.KeepsWrites() || self.disk().errors_given() > 0;
+    if (!contents_.JudgedUnless(may_be_damaged, "the disk has damaged files or errors")) return "";
     if (object.has_elements && object.learnt == decided &&
         object.replicas[self.node()].durable_elements < decided &&
         self.FlushedElements(track.name) < decided) {
@@ -134,6 +138,8 @@ class SafeChanges final : public Oracle {
     if (!HasQuorum(track.members, changed_in.Previous(), promised_more)) return "";
     return "the promise of a quorum at entry " + ToString(held.Next());
   }
+
+  Tally& contents_ = tally("elements and promises");
 };
 STORE_ORACLE(SafeChanges, "changes of members are safe",
              "Quorums before and after a change overlap. The next change and every deletion wait "

@@ -1,12 +1,11 @@
-// Oracle "size limit": no log entry grows beyond ShardOptions::object_bytes_max, and a write to a
-// string is refused as too large only if it is too large for a state that the object had during
+// Oracle "size limit": no log entry grows beyond ShardOptions::object_bytes_max, and a simple
+// write is refused as too large only if it is too large for a state that the object had during
 // the request.
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "core/model/command_table.h"
-#include "core/model/limits.h"
 #include "core/paxos/value.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/observed_cluster.h"
@@ -16,13 +15,22 @@ namespace {
 
 // An entry of a string needs less than this in addition to the bytes of its key and its value.
 constexpr uint64_t kEntryOverheadMax = 256;
+// docs/OPERATIONS.md allows a restore to write 64 MiB at once, and other requests 16 MiB.
+constexpr uint64_t kRestoredEntryFactor = 4;
 
-// Returns true if the new value has no more bytes than the old one and the arguments together.
-bool OnlyAppendsToString(const Request& request) {
-  return std::ranges::all_of(request.commands, [&](const model::Command& command) {
+// Returns an upper bound for the bytes that the request adds to the object's entry, or nullopt if
+// its arguments do not give one.
+std::optional<uint64_t> AddedBytesMax(const Request& request) {
+  uint64_t elements = 0;
+  for (const model::Command& command : request.commands) {
     const std::string_view name = command.spec->name;
-    return (name == "append" || name == "set") && command.args[0] == request.object;
-  });
+    if ((name == "append" || name == "set") && command.args[0] == request.object) continue;
+    if (name != "set" && name != "mset" && name != "hset" && name != "lpush" && name != "rpush")
+      return std::nullopt;
+    elements += command.args.size();
+  }
+  // The name of a key or an element may be stored twice.
+  return elements == 0 ? BytesOf(request) : 2 * BytesOf(request) + elements * kEntryOverheadMax;
 }
 
 class SizeLimit final : public Oracle {
@@ -32,27 +40,31 @@ class SizeLimit final : public Oracle {
 
   void OnProposing(const Value& value, const Request& request,
                    const std::vector<model::Reply>&) override {
-    if (active_ && request.restores) restoring_.insert(value.id);
+    if (!restored_.contains(request.object)) return;
+    only_restores_.try_emplace({request.object, value.id}, true).first->second &= request.restores;
   }
 
   void OnChosen(NodeId, const ObjectTrack& object, EntryId entry, const Value& value) override {
-    if (!active_) return;
     std::map<EntryId, uint64_t>& entries = bytes_[object.name];
-    const uint64_t bytes = entries[entry] = value.payload.size() + value.effects.size();
-    if (bytes <= bytes_max_ * (restoring_.contains(value.id) ? model::kRestoreSizeFactor : 1))
+    const uint64_t bytes = value.payload.size() + value.effects.size();
+    if (!entries.emplace(entry, bytes).second) return;
+    tally().Judged();
+    if (bytes <= bytes_max_) return;
+    if (only_restores_[{object.name, value.id}] && bytes <= bytes_max_ * kRestoredEntryFactor)
       return;
     const auto before = entries.find(entry.Previous());
-    if (before == entries.end() ? entry == EntryId(1) : before->second <= bytes_max_) {
+    if (before == entries.end() || bytes > before->second) {
       Fail(object.name + " has grown to " + std::to_string(bytes) + " bytes at entry " +
            ToString(entry) + ", and the limit is " + std::to_string(bytes_max_));
     }
   }
 
   void OnRequest(const ServedCall& call, const Request& request) override {
-    if (!active_ || !OnlyAppendsToString(request)) return;
+    if (request.restores) restored_.insert(request.object);
+    const std::optional<uint64_t> added = AddedBytesMax(request);
+    if (!added.has_value()) return;
     const std::map<EntryId, uint64_t>& entries = bytes_[request.object];
-    writes_[call.ticket] = {entries.empty() ? EntryId() : entries.rbegin()->first,
-                            BytesOf(request)};
+    writes_[call.ticket] = {entries.empty() ? EntryId() : entries.rbegin()->first, *added};
   }
 
   void OnResult(const ServedCall& call, const Result& result) override {
@@ -60,6 +72,7 @@ class SizeLimit final : public Oracle {
     if (write.empty() || !result.for_good ||
         result.reason.find("would hold more than") == std::string::npos)
       return;
+    tally("refusals").Judged();
     const auto [at_start, added] = write.mapped();
     const std::map<EntryId, uint64_t>& entries = bytes_[call.object];
     uint64_t largest = 0;
@@ -75,13 +88,13 @@ class SizeLimit final : public Oracle {
 
  private:
   const uint64_t bytes_max_ = cluster().options().shard->object_bytes_max;
-  // Simulated clients never reach the default limit.
-  const bool active_ = bytes_max_ < model::kObjectBytesMax;
   // The size in bytes of each chosen entry, by object.
   std::map<std::string, std::map<EntryId, uint64_t>, std::less<>> bytes_;
   // For each open write, by ticket: the newest entry at its arrival, and its size in bytes.
   std::map<uint64_t, std::pair<EntryId, uint64_t>> writes_;
-  std::set<ProposalId> restoring_;  // the values that load a backup, and so may be larger
+  std::set<std::string> restored_;  // the objects for which a client has sent a part of a backup
+  // For each value that was proposed for these objects, whether all its requests load a backup.
+  std::map<std::pair<std::string, ProposalId>, bool> only_restores_;
 };
 STORE_ORACLE(SizeLimit, "size limit",
              "No log entry grows beyond the size limit, and no write is refused as too large for a "

@@ -14,7 +14,8 @@ class StorageRecovers final : public Oracle {
 
   // DataLoss is allowed only after an injected disk fault.
   void OnStopped(ObservedReplica& self, const absl::Status& status, bool refused) override {
-    if (!absl::IsDataLoss(status) || self.HasLostData() || self.HasSeenDiskError()) return;
+    if (!absl::IsDataLoss(status)) return;
+    if (!tally().JudgedUnless(self.HasLostData() || self.HasSeenDiskError(), kHarmed)) return;
     Fail(self, (refused ? "cannot start: " : "stops: ") + std::string(status.message()));
   }
 
@@ -23,8 +24,8 @@ class StorageRecovers final : public Oracle {
   // report whether its store is new.
   void OnOpened(ObservedReplica& self) override {
     const Generations& stored = self.claims().generations;
-    if (!self.is_guest() && self.IsUnharmed() && !stored.announced && stored.blank == 0 &&
-        HasStoredVote(self))
+    if (tally().ExemptIf(!self.IsUnharmed(), kHarmed) || !JudgesClaimOf(self)) return;
+    if (!stored.announced && stored.blank == 0 && HasStoredVote(self))
       Fail(self, "has lost votes, although its disk lost nothing");
   }
 
@@ -42,11 +43,13 @@ class StorageRecovers final : public Oracle {
   // voted.
   void OnNewReplica(ObservedReplica& self) override {
     if (!self.claims().has_learnt_while_empty) return;
-    FailClaim(self,
-              "begins as a new replica, although it has stored objects as having lost their votes");
+    Fail(self,
+         "begins as a new replica, although it has stored objects as having lost their votes");
   }
 
  private:
+  static constexpr char kHarmed[] = "the disk has lost data or returned errors";
+
   static bool HasStoredVote(const ObservedReplica& self) {
     const auto has_vote = [&](const EntryTrack& entry) {
       return !entry.durable_promise[IndexOf(self.node())].IsNone();

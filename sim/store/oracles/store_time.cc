@@ -39,8 +39,11 @@ class StoreTime final : public Oracle {
     ahead_max_ = all[options_.nodes == 1 ? 0 : 1];
   }
 
+  void OnMembers(NodeId, ShardId, const Configuration&) override { members_changed_at_ = Now(); }
+
   void OnEvaluating(NodeId node, std::string_view object,
                     const model::ObjectState& state) override {
+    tally().Judged();
     const bool wrong = cluster().clocks_were_wrong();
     const int64_t elapsed_ms = Now().ns / kNanosInMs,
                   true_ms = SimClock::kWallStart.ms + elapsed_ms;
@@ -56,14 +59,17 @@ class StoreTime final : public Oracle {
       return fail("and expires keys " + std::to_string(expired_ms - true_ms) +
                   " ms early, although at most one clock is so far ahead");
     }
-    if (wrong) return;
+    if (!true_time_.JudgedUnless(wrong, "a clock has been wrong")) return;
+    const char* const unsettled = WhyUnsettled(cluster().replica(node, object));
+    const bool is_settled = unsettled == nullptr;
+    is_settled ? prompt_.Judged() : prompt_.Exempt(unsettled);
     if (state.stamp_ms == model::kNoTime) {
-      if (IsSettled()) fail("without knowing the time, although all nodes are healthy");
+      if (is_settled) fail("without knowing the time, although all nodes are healthy");
     } else if (state.stamp_ms > true_ms + kRoundingMs ||
                state.stamp_ms < std::min(true_ms, expired_ms + kTrustedAheadMs)) {
       fail("at a time that is off by " + std::to_string(state.stamp_ms - true_ms) +
            " ms, although all clocks are correct");
-    } else if (true_ms - expired_ms > lag_max_.ns / kNanosInMs && IsSettled()) {
+    } else if (true_ms - expired_ms > lag_max_.ns / kNanosInMs && is_settled) {
       fail("and expires keys " + std::to_string(true_ms - expired_ms) +
            " ms late, although all nodes are healthy");
     }
@@ -77,19 +83,26 @@ class StoreTime final : public Oracle {
     Duration offset_max;
   };
 
-  // Returns true if all nodes have been healthy for long enough to have received each other's clock
-  // readings. A new member has not received them yet, and a lossy link may lose any number.
-  bool IsSettled() const {
-    if (options_.initial_members != 0 || options_.link.loss.numerator != 0 ||
-        !cluster().faults_are_known())
-      return false;
+  // Returns why `self` may lack recent clock readings of the other members, or null.
+  const char* WhyUnsettled(const ObservedReplica& self) const {
+    if (options_.link.loss.numerator != 0 || !cluster().faults_are_known())
+      return "the links may lose any number of messages";
     const Duration settling = options_.shard->heartbeat_every * 2 + lag_max_;
-    return std::ranges::all_of(cluster().all_nodes(), [&](NodeId node) {
-      return cluster().Serves(node) &&
-             cluster().health().HealthyFrom(node).value_or(Instant()) + settling <= Now();
-    });
+    const Configuration& newest = cluster().NewestOf(self.shard_id());
+    if (newest.Find(self.node()) == nullptr || Now() < members_changed_at_ + settling)
+      return "the members are new";
+    for (const Member& member : newest.members) {
+      if (self.book().Of(member.id).counts_by != newest.id) return "the members are new";
+      if (Now() < cluster().health().HealthyFrom(member.id).value_or(Instant()) + settling ||
+          !cluster().Serves(member.id))
+        return "a member has had a recent fault";
+    }
+    return nullptr;
   }
 
+  Tally& true_time_ = tally("a time to live begins at the true time");
+  Tally& prompt_ = tally("keys expire soon");
+  Instant members_changed_at_;
   const WorldOptions& options_ = cluster().options();
   const LatencyModel& link_ = options_.link.latency;
   // The longest delay until a healthy node receives the clock readings of the other nodes.

@@ -33,14 +33,16 @@ class ViewsWithinActual final : public Oracle {
     if (entry == EntryId()) return;
     const EntryTrack& track = object.At(entry);
     const SentState& view = message.view;
-    if (HasHeld(track, to, view)) return;
+    if (HasHeld(track, to, view)) return tally().Judged();
     for (Untold& untold : untold_) {
       const bool is_untold = std::ranges::count(untold.removed, from) > 0 ||
                              object.members.counts_by[IndexOf(from)] < untold.left_in;
       const bool applies = untold.object == object.name && untold.forgetful == to && is_untold &&
                            entry.value() <= untold.entries.size();
-      if (applies && HasHeld(untold.entries[entry.value() - 1], to, view)) return;
+      if (applies && HasHeld(untold.entries[entry.value() - 1], to, view))
+        return tally().Exempt("the sender was not told that the vote is lost");
     }
+    tally().Judged();
     const Ballot promise = track.durable_promise[IndexOf(to)];
     Fail(object.name + " entry " + ToString(entry) + ": node " + ToString(from) +
          " believes m=" + ToString(view.promised) + " n=" + ToString(view.accepted) + " of node " +

@@ -84,6 +84,7 @@ Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
     bytes[bit / 8] = static_cast<char>(bytes[bit / 8] ^ 1 << bit % 8);
   }
   absl::StatusOr<std::shared_ptr<const Message>> decoded = bytes_.Decode(bytes);
+  judge_.tally(kWireName).Judged();
   if (decoded.ok() == corrupt) {
     judge_.Fail(kWireName, corrupt
                                ? "a flipped bit was not noticed: " + ToString(message)

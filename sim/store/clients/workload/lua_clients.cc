@@ -148,6 +148,7 @@ int LuaAlways(lua_State* lua) {
   std::string what = luaL_checkstring(lua, 1);
   luaL_checkany(lua, 2);
   const LuaClients::State::Step& step = RunningStep(lua);
+  ClientsOf(lua).judge->tally(kAlwaysName).Judged();
   if (lua_toboolean(lua, 2) != 0) return 0;
   if (const auto seen = model::TextAt(lua, 3)) what += "\n  seen: " + *seen;
   luaL_where(lua, 1);
@@ -178,6 +179,7 @@ void RunProtected(LuaClients::State& state, absl::FunctionRef<void(lua_State*)> 
     return 0;
   };
   lua_State* const lua = state.lua.get();
+  state.judge->tally(kLuaRunsName).Judged();
   if (lua_cpcall(lua, run, &work) != 0) {
     state.judge->Fail(kLuaRunsName, model::TextAt(lua, -1).value_or("an error without a text"));
     lua_pop(lua, 1);

@@ -152,6 +152,7 @@ bool Mistake::HasLogged(NodeId machine, const std::string& words) {
 
 void Mistake::Expect(absl::FunctionRef<bool()> condition, const char* oracle,
                      const std::string& otherwise) {
+  cluster().tally(oracle).Judged();
   const Instant since = cluster().now();
   while (!condition()) {
     if (desk_->HealedFor(kExpectedWithin, since)) return Fail(oracle, otherwise);
@@ -199,6 +200,7 @@ bool Mistake::JudgeCounter(NodeId machine, const model::Reply& reply, int64_t ad
   if (reply.kind == Kind::kError) return false;
   const std::string says = cluster().computer(machine).name() + " answers " +
                            (added == 0 ? "GET " : "INCR ") + key_ + " with ";
+  cluster().tally(kMistakeHarmlessName).Judged();
   int64_t value = reply.integer;
   if (reply.kind == Kind::kBulk && !absl::SimpleAtoi(reply.text, &value)) {
     Fail(kMistakeHarmlessName, says + "\"" + reply.text + "\", which is from another cluster");

@@ -48,8 +48,10 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
                                                            (has_file ? "a" : "no") +
                                                            " file after " + Describe(outcome));
     }
-    if (outcome.code != 0 && !has_fault && backup.keys.complete() &&
-        NothingHinders(cluster, start) && cluster.status().QuietSince(start))
+    if (MustSucceed(cluster, !has_fault && backup.keys.complete() &&
+                                 NothingHinders(cluster, start) &&
+                                 cluster.status().QuietSince(start)) &&
+        outcome.code != 0)
       cluster.judge().Fail(kCommandsSucceedName, "`backup` ends with " + Describe(outcome));
     // The file appears only when it is complete, so that of a killed command counts too.
     backup.contents = outcome.files[kBackupFile];
@@ -82,7 +84,7 @@ void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
   const bool has_ended =
       succeeds_despite_fault() || Insist(desk, "restore a backup", [&] {
         const OperatorDesk::Outcome outcome = desk.Run(restore());
-        if (outcome.code != 0 && NothingHinders(cluster, start))
+        if (MustSucceed(cluster, NothingHinders(cluster, start)) && outcome.code != 0)
           cluster.judge().Fail(kCommandsSucceedName, "`restore` ends with " + Describe(outcome));
         return StatusOf(outcome);
       });

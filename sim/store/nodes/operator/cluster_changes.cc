@@ -55,7 +55,9 @@ bool PassesDryRun(OperatorDesk& desk, const ClusterChange& change) {
     outcome = desk.Run(InvocationOf(desk, change, {"--dry-run"}));
     return outcome.code == kRefused ? absl::OkStatus() : StatusOf(outcome);
   });
-  if (outcome.code == kRefused && change.must_be_accepted && NothingHinders(desk.cluster(), start))
+  if (change.must_be_accepted &&
+      MustSucceed(desk.cluster(), NothingHinders(desk.cluster(), start)) &&
+      outcome.code == kRefused)
     desk.cluster().judge().Fail(kCommandsSucceedName,
                                 change.Name() + " ends with " + Describe(outcome));
   return outcome.code == 0;
@@ -129,7 +131,7 @@ bool CompleteChange(OperatorDesk& desk, const ClusterChange& change, bool follow
   const auto is_easy = [&] { return was_healthy && was_alone && NothingHinders(cluster, start); };
   const bool is_done = Insist(desk, "complete " + change.Name(), [&] {
     const OperatorDesk::Outcome outcome = desk.Run(InvocationOf(desk, change));
-    if (outcome.code != 0 && is_easy())
+    if (MustSucceed(cluster, is_easy()) && outcome.code != 0)
       cluster.judge().Fail(kCommandsSucceedName, change.Name() + " ends with " + Describe(outcome));
     was_alone = was_alone && outcome.code == 0;
     return StatusOf(outcome);
@@ -137,6 +139,7 @@ bool CompleteChange(OperatorDesk& desk, const ClusterChange& change, bool follow
   const std::optional<SlotHolders> after =
       is_done ? AskSlotHolders(desk, change.receivers) : std::nullopt;
   if (!after.has_value()) return false;
+  cluster.tally(kCommandsDoWhatTheySayName).Judged();
   const auto fail = [&](const std::string& flaw) {
     cluster.judge().Fail(kCommandsDoWhatTheySayName, change.Name() + " exited with 0, but " + flaw);
   };

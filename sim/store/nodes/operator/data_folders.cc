@@ -98,7 +98,7 @@ StoppedNode MaybeStopOneOf(OperatorDesk& desk, const std::vector<NodeId>& source
 void JudgeExport(NodeCluster& cluster, const OperatorDesk::Outcome& outcome, const KeyBatch& keys,
                  bool is_healthy) {
   // The exit code 1 is possible while a node copies the elements of an object.
-  if (is_healthy && outcome.code != 0 && outcome.code != 1)
+  if (MustSucceed(cluster, is_healthy) && outcome.code != 0 && outcome.code != 1)
     cluster.judge().Fail(kCommandsSucceedName, "`export` ends with " + Describe(outcome));
   const std::optional<std::string> missing = keys.FindMissingFrom(outcome.output);
   if (outcome.code == 0 && missing.has_value())
@@ -150,7 +150,7 @@ void InspectFolder(OperatorDesk& desk, NodeId node) {
     if (random.Below(2) == 1) words.push_back("--json");
     const OperatorDesk::Outcome outcome = RunWithIoErrors(desk, {words, folder.files});
     const std::string name = "`" + words[0] + " " + words[1] + "`";
-    if (is_intact && outcome.code != 0)
+    if (MustSucceed(cluster, is_intact) && outcome.code != 0)
       cluster.judge().Fail(kCommandsSucceedName, name + " ends with " + Describe(outcome));
     for (const auto& [path, contents] : folder.files) {
       if (!outcome.files.contains(path) || outcome.files.at(path) != contents)
@@ -172,7 +172,9 @@ void ExportFolders(OperatorDesk& desk) {
   const OperatorDesk::Outcome outcome =
       RunWithIoErrors(desk, WithFolders(cluster, {"export"}, sources));
   if (stopped.has_value()) EnableNode(desk, stopped->first, std::move(stopped->second));
-  if (is_intact) JudgeExport(cluster, outcome, keys, is_healthy);
+  Tally& exports = cluster.tally(kCopiesAreCompleteName + std::string(": exports"));
+  if (exports.JudgedUnless(!is_intact, "a directory may be incomplete"))
+    JudgeExport(cluster, outcome, keys, is_healthy);
 }
 
 void RecoverLostKeys(OperatorDesk& desk) {

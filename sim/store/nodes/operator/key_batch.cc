@@ -171,6 +171,7 @@ void KeyBatch::Verify(OperatorDesk& desk, const char* oracle, const std::string&
     const bool is_wrong =
         replies[0].text.starts_with("WRONGTYPE") || replies[1] == model::Reply::Integer(-2);
     if (!is_wrong && std::ranges::any_of(replies, IsErrorReply)) return false;
+    desk.cluster().tally(oracle).Judged();
     const std::string value = ToString(replies[0]);
     if (is_wrong || value.find(ValueOf(key)) == value.npos ||
         replies[1].integer != (BatchKeyExpires(key) ? kBatchExpiry : -1)) {

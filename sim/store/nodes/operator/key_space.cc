@@ -166,6 +166,7 @@ void KeySpace::Destroy(OperatorDesk& desk) const {
 void KeySpace::Verify(OperatorDesk& desk, const std::string& occasion,
                       const std::string& added_prefix) const {
   KeySpace now = Read(desk, occasion);
+  desk.cluster().tally(kCopiesAreCompleteName).Judged(keys_.size());
   const ClusterStatus& status = desk.cluster().status();
   constexpr Duration kFaultyClockErrorMax = Seconds(400 * 86'400);
   const int64_t error_ms =

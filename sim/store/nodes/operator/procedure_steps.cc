@@ -12,6 +12,7 @@ namespace paxosstore::sim {
 bool Insist(OperatorDesk& desk, const std::string& goal,
             absl::FunctionRef<absl::Status()> attempt) {
   constexpr Duration kPatience = Seconds(60);
+  desk.cluster().tally(kProceduresEndName).Judged();
   for (const Instant start = desk.cluster().now();; desk.Sleep(Milliseconds(100))) {
     const bool is_last = desk.HealedFor(kPatience, start);
     const absl::Status status = attempt();
@@ -77,6 +78,11 @@ OperatorDesk::Outcome RunWithIoErrors(OperatorDesk& desk, OperatorDesk::Invocati
 
 bool NothingHinders(NodeCluster& cluster, Instant since) {
   return cluster.status().FaultFreeSince(since) && cluster.options().server.clients_max == 0;
+}
+
+bool MustSucceed(NodeCluster& cluster, bool is_undisturbed) {
+  return cluster.tally(kCommandsSucceedName)
+      .JudgedUnless(!is_undisturbed, "a fault or another operation may hinder the command");
 }
 
 bool PlaysOldVersion(NodeCluster& cluster, NodeId node) {

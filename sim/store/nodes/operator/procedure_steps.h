@@ -49,6 +49,9 @@ OperatorDesk::Outcome RunWithFault(OperatorDesk& desk, OperatorDesk::Invocation 
 OperatorDesk::Outcome RunWithIoErrors(OperatorDesk& desk, OperatorDesk::Invocation invocation);
 // Returns true if no fault has been in effect since `since`, and nodes refuse no connections.
 bool NothingHinders(NodeCluster& cluster, Instant since);
+// Counts a command as a case of kCommandsSucceedName, which is exempt unless `is_undisturbed`.
+// Returns `is_undisturbed`.
+bool MustSucceed(NodeCluster& cluster, bool is_undisturbed);
 // Returns true if the node's command makes it act as an older version.
 bool PlaysOldVersion(NodeCluster& cluster, NodeId node);
 inline constexpr char kPlayDataFormat[] = "--play-data-format";

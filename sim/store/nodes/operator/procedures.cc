@@ -56,7 +56,7 @@ void ReadMetrics(OperatorDesk& desk) {
       HttpGet(desk, {cluster.status().AddressOf(node).address, kMetricsPort}, "/metrics");
   const bool is_good =
       page.starts_with("HTTP/1.1 200") && page.find("paxosstore_quorum_reachable") != page.npos;
-  if (!is_good && cluster.status().QuietSince(start)) {
+  if (MustSucceed(cluster, cluster.status().QuietSince(start)) && !is_good) {
     cluster.judge().Fail(kCommandsSucceedName, "the metrics port of node " + ToString(node) +
                                                    " answers '" + page.substr(0, page.find('\r')) +
                                                    "'");

@@ -37,6 +37,7 @@ bool ProbeReadiness(OperatorDesk& desk, NodeId node) {
     return false;
   // Another machine may have answered if the address has changed hands.
   if (cluster.addresses().AddressOf(node) != address) return false;
+  cluster.tally(kReadinessIsTrueName).Judged();
   // The answer is right if the node has served at any time since the request was sent.
   for (size_t i = log.size(); i-- > 0 && !LogsService(log[i]);) {
     if (i >= lines_before || !LogsNoService(log[i])) continue;

@@ -73,6 +73,7 @@ OperatorDesk::Outcome RunJudgedHealth(OperatorDesk& desk) {
   const NodeLives before = LivesOfNodes(cluster);
   OperatorDesk::Outcome health = RunHealth(desk);
   const NodeLives after = LivesOfNodes(cluster);
+  cluster.tally(kHealthIsTrueName).Judged();
   for (const NodeId node : cluster.status().settled_members()) {
     if (health.code != 0 || before.at(node).second || before.at(node) != after.at(node)) continue;
     cluster.judge().Fail(
@@ -162,7 +163,7 @@ void CheckHealth(OperatorDesk& desk) {
   if (RunJudgedHealth(desk).code != 0) return;
   // The exit code 1 is possible without a fault, while a node catches up with the clients' writes.
   const OperatorDesk::Outcome again = RunJudgedHealth(desk);
-  if (again.code != 0 && again.code != 1 && NothingHinders(cluster, start))
+  if (MustSucceed(cluster, NothingHinders(cluster, start)) && again.code != 0 && again.code != 1)
     cluster.judge().Fail(kCommandsSucceedName, "`health` ends with " + Describe(again));
 }
 

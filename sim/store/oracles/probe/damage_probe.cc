@@ -60,7 +60,8 @@ const DamageProbe::Sample* DamageProbe::Settled() const {
 
 void DamageProbe::Probe(RandomStream& random) {
   const StoreShadow* const shadow = host().shadow();
-  if (shadow == nullptr || shadow->harmed()) return;
+  if (shadow == nullptr) return;
+  if (!world_->tally(kDamageNoticedName).JudgedUnless(shadow->harmed(), kDiskIsHarmed)) return;
   const std::vector<ShardId> shards = world_->shards();
   const ReplicaHost& other = world_->host(world_->nodes()[random.Below(world_->nodes().size())],
                                           shards[random.Below(shards.size())]);

@@ -43,7 +43,10 @@ void PowerCutProbe::AtBoundary(Machine& machine) {
   RandomStream random(SubSeed(world_->seed(), "power-cut probe", seen_++), nullptr);
   // Recovery is not required to restore data that the disk has silently damaged.
   if (random.Chance({options_.one_boundary_in > 0, options_.one_boundary_in}) &&
-      MayProbe(machine) && !world_->host(machine.node, machine.shard).disk().damaged()) {
+      MayProbe(machine) &&
+      world_->tally(kPowerCutName)
+          .JudgedUnless(world_->host(machine.node, machine.shard).disk().damaged(),
+                        kDiskIsHarmed)) {
     ++boundaries_;
     const Aside aside;
     Probe(machine, random);
@@ -75,6 +78,8 @@ void PowerCutProbe::MaybeProbeEngines(Machine& machine, RandomStream& random) {
   if (!has_reported || random.Below(2) == 0) choices.Sample(&random);
   CrashImage image = BuildCrashImage(directory, choices);
   ++images_;
+  world_->tally(kPowerCutName + std::string(": engines"))
+      .JudgedUnless(shadow->harmed(), kDiskIsHarmed);
   const auto fail = [&](const char*, const std::string& what) {
     world_->judge().Fail(kPowerCutName, shadow->name() + ": " + what +
                                             "\n  after a power cut with" +
@@ -100,6 +105,7 @@ void PowerCutProbe::Finish() {
   const auto fail = [&](const char* oracle, const std::string& what) {
     world_->judge().Fail(oracle, host.shadow()->name() + ": " + what);
   };
+  world_->tally(kSpaceGivenBackName).Judged();
   ProbeEngineSpace(ImageOfPlatters(host.disk().directory().durable()), world_->options().engines,
                    host.shadow()->engine(), {fail, [] { return false; }});
 }

@@ -135,7 +135,7 @@ class CheckedLog final : public EntryStore {
     context_->fail(kLogShadowName, std::string(object) + ": " + what);
   }
   void CheckError(std::string_view object, const absl::Status& error) const {
-    if (context_->harmed()) return;
+    if (!context_->log_reads->JudgedUnless(context_->harmed(), kDiskIsHarmed)) return;
     Fail(object, "a read fails although the disk is undamaged: " + std::string(error.message()));
   }
 
@@ -207,8 +207,9 @@ absl::StatusOr<LogState> CheckedLog::Load(std::string_view name) const {
   const LogShadow::Object& object = shadow_->Of(name);
   if (!state.ok()) {
     CheckError(name, state.status());
-  } else if (object.known && (!HaveSameContent(*state, object.log()) ||
-                              state->unrecorded != object.log().unrecorded)) {
+  } else if (context_->log_reads->JudgedUnless(!object.known, kDiskIsHarmed) &&
+             (!HaveSameContent(*state, object.log()) ||
+              state->unrecorded != object.log().unrecorded)) {
     Fail(name, "the loaded state (" + DescribeLogState(*state) +
                    ") differs from the written one (" + DescribeLogState(object.log()) + ")");
   }
@@ -218,7 +219,7 @@ absl::StatusOr<LogState> CheckedLog::Load(std::string_view name) const {
 StoredRow CheckedLog::FindRow(std::string_view name, StoreHandle* handle) {
   const StoredRow row = store_->FindRow(name, handle);
   const LogShadow::Object& object = shadow_->Of(name);
-  if (!object.known) return row;
+  if (!context_->log_reads->JudgedUnless(!object.known, kDiskIsHarmed)) return row;
   const LogState& log = object.log();
   const auto keys = [](const ValuePtr& value) { return value == nullptr ? 0 : value->live_keys; };
   const auto has_elements = [](const ValuePtr& value) {

@@ -107,11 +107,16 @@ void ExpectedElements::Fail(const std::string& what) const {
 }
 
 void ExpectedElements::CheckError(const absl::Status& error) const {
+  if (context->engine_reads != nullptr && absl::IsResourceExhausted(error))
+    return context->engine_reads->Exempt("the process has too many open files");
+  if (context->engine_reads != nullptr)
+    context->engine_reads->JudgedUnless(context->harmed(), kDiskIsHarmed);
   if (context->harmed()) return;
   Fail("a read fails although the disk is undamaged: " + std::string(error.message()));
 }
 
 void ExpectedElements::CheckElement(std::string_view name, const std::string* value) const {
+  if (context->engine_reads != nullptr) context->engine_reads->Judged();
   const auto at = elements->find(name);
   const bool exists = at != elements->end();
   if (value == nullptr ? !exists : exists && *value == at->second) return;

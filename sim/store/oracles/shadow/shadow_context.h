@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_SHADOW_SHADOW_CONTEXT_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_SHADOW_SHADOW_CONTEXT_H_
 
+#include <paxsim/counts.h>
+
 #include <functional>
 #include <string>
 
@@ -24,6 +26,9 @@ ORACLE_PROMISE(kElementsAgreeName, "elements agree",
                "Replicas whose engines have applied the same entry of an object hold the same "
                "elements of it.");
 
+// The reason for the cases that are exempt because of ShadowContext::harmed.
+inline constexpr char kDiskIsHarmed[] = "the disk has lost, damaged or misread data";
+
 struct ShadowContext {
   // Reports a failure of the oracle with this name.
   std::function<void(const char* oracle, const std::string& what)> fail;
@@ -31,6 +36,9 @@ struct ShadowContext {
   // report errors, drop objects and restart in any earlier state. It still must not return data
   // that it was never given. Power cuts, failed syncs and a full disk do not count.
   std::function<bool()> harmed;
+  // The tallies of the reads of the log and of the engine. Probes leave them null.
+  paxsim::Tally* log_reads = nullptr;
+  paxsim::Tally* engine_reads = nullptr;
 };
 
 }  // namespace paxosstore::sim

@@ -15,7 +15,8 @@ StoreShadow::StoreShadow(Options options)
       context_{[this](const char* oracle, const std::string& what) {
                  options_.judge->Fail(oracle, options_.name + ": " + what);
                },
-               [this] { return harmed(); }} {}
+               [this] { return harmed(); }, &options_.judge->tally(kLogShadowName),
+               &options_.judge->tally(kEngineShadowName)} {}
 
 bool StoreShadow::harmed() const {
   const DiskCounters& faults = options_.disk->counters();
@@ -29,6 +30,11 @@ std::unique_ptr<CheckedStores> StoreShadow::Wrap(EntryStore* entries, StorageEng
   auto stores = std::make_unique<CheckedStores>();
   stores->entries =
       NewCheckedLog(entries, &log_, &context_, std::bind_front(&StoreShadow::CheckRelease, this));
+  const auto count_restart = [this](const std::string& oracle, bool is_exempt) {
+    options_.judge->tally(oracle + ": restarts").JudgedUnless(is_exempt, kDiskIsHarmed);
+  };
+  if (!log_.objects().empty()) count_restart(kLogShadowName, log_.has_lost());
+  if (engine_.versions() > 0) count_restart(kEngineShadowName, harmed());
   // The state that a start has found is durable now, but after a loss OnLogDurable may not be
   // called for it.
   for (const auto& [name, object] : log_.objects()) {
@@ -43,7 +49,7 @@ std::unique_ptr<CheckedStores> StoreShadow::Wrap(EntryStore* entries, StorageEng
     CheckAgreement(object);
     if (reader != nullptr) reader->OnApplied(object, batch);
   };
-  hooks.before_drop = [this, entries](std::string_view object) { CheckDrop(object, *entries); };
+  hooks.before_drop = [this](std::string_view object) { CheckDrop(object); };
   stores->engine = std::make_unique<CheckedEngine>(engine, &engine_, &context_, std::move(hooks));
   if (options_.read_one_batch_in > 0) {
     stores->reader = std::make_unique<EngineReader>(
@@ -69,7 +75,8 @@ void StoreShadow::OnEngineDurable(std::string_view object, EntryId entry) {
   };
   if (!engine_.OnDurable(object, entry)) fail(kEngineShadowName, "which it was never given");
   const auto logged = on_platter_.find(ObjectStoredAs(object));
-  if ((logged == on_platter_.end() || logged->second < entry) && !harmed()) {
+  if (kept_.JudgedUnless(harmed(), kDiskIsHarmed) &&
+      (logged == on_platter_.end() || logged->second < entry)) {
     fail(kElementsKeptName, "which is not yet durable in the log");
   }
 }
@@ -90,7 +97,7 @@ bool StoreShadow::KeepsEntry(std::string_view name, EntryId entry) const {
 }
 
 void StoreShadow::CheckAgreement(std::string_view stored_as) {
-  if (falsified_) return;
+  if (!agreed_.JudgedUnless(falsified_, "the simulator has falsified elements")) return;
   const std::string_view object = ObjectStoredAs(stored_as);
   const EntryId entry = engine_.LabelOf(stored_as).applied;
   const uint64_t digest = engine_.DigestOf(stored_as);
@@ -106,6 +113,7 @@ void StoreShadow::CheckRelease(std::string_view object, EntryId upto) {
   EntryId& released = released_[std::string(object)];
   released = std::max(released, upto);
   options_.on_discard(object);
+  kept_.Judged();
   if (upto <= engine_.HighestDurable(object) ||
       upto <= engine_.HighestDurable(AlternateNameOf(object)))
     return;
@@ -114,10 +122,12 @@ void StoreShadow::CheckRelease(std::string_view object, EntryId upto) {
 }
 
 // The oracle "elements can be rebuilt" also judges the objects that a node has handed over.
-void StoreShadow::CheckDrop(std::string_view stored_as, const EntryStore& entries) const {
+void StoreShadow::CheckDrop(std::string_view stored_as) const {
   const std::string_view object = ObjectStoredAs(stored_as);
   options_.on_discard(object);
-  if (harmed() || falsified_ || entries.generations().configuration.changed()) return;
+  if (kept_.ExemptIf(harmed() || falsified_, kDiskIsHarmed)) return;
+  const bool has_moved = options_.has_moved != nullptr && options_.has_moved(object);
+  if (!kept_.JudgedUnless(has_moved, "the object has moved")) return;
   const EntryId dropped = engine_.LabelOf(stored_as).applied;
   const LogState& log = log_.Of(object).log();
   if (dropped == EntryId() || dropped > log.chosen || dropped < DurableElements(object) ||

@@ -61,6 +61,8 @@ class StoreShadow {
     uint64_t seed;
     // Called when the engine drops elements of the object, or the log releases entries of it.
     std::function<void(std::string_view object)> on_discard;
+    // Returns true if the replica has not held the object in all configurations so far.
+    std::function<bool(std::string_view object)> has_moved = nullptr;
   };
 
   explicit StoreShadow(Options options);
@@ -104,10 +106,12 @@ class StoreShadow {
  private:
   void CheckAgreement(std::string_view stored_as);
   void CheckRelease(std::string_view object, EntryId upto);
-  void CheckDrop(std::string_view stored_as, const EntryStore& entries) const;
+  void CheckDrop(std::string_view stored_as) const;
 
   const Options options_;
   const ShadowContext context_;
+  Tally& kept_ = options_.judge->tally(kElementsKeptName);
+  Tally& agreed_ = options_.judge->tally(kElementsAgreeName);
   EngineShadow engine_;
   LogShadow log_;
   // For each object, the highest entry whose value has ever been durable in the log.

@@ -1,27 +1,18 @@
 #include "sim/store/run/trace/failure_recorder.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <string_view>
 
 #include "absl/strings/ascii.h"
 #include "sim/store/model/history/linearizability.h"
+#include "sim/store/oracles/oracle.h"
 #include "sim/store/run/trace/trace_book.h"
 
 namespace paxosstore::sim {
 namespace {
 
 constexpr uint64_t kSearchBudget = 2'000'000;
-
-// Returns true for the oracles whose failure is always about the newest report of a replica.
-bool JudgesReports(std::string_view oracle) {
-  constexpr std::array<std::string_view, 7> kNames = {
-      "one chosen value",     "chosen never forgotten", "durable before visible", "exactly once",
-      "one value per ballot", "promises monotone",      "views within actual",
-  };
-  return std::find(kNames.begin(), kNames.end(), oracle) != kNames.end();
-}
 
 // Returns the number after the first occurrence of `word` that is followed by one, or 0.
 uint64_t NumberAfter(std::string_view text, std::string_view word) {
@@ -74,11 +65,11 @@ void FailureRecorder::Hear(const Report& report) {
 void FailureRecorder::Finish(const Failure& failure) {
   TracedFailure traced;
   traced.failure = failure;
-  // Such an oracle checks a report as soon as it arrives, so the last report is relevant
+  // An oracle for votes checks a report as soon as it arrives, so the last report is relevant
   // only if it came in the failing event. Checks at the end of a run have no report.
   const bool told = last_.has_value() && heard_.event == failure.moment.event &&
                     heard_.time == failure.moment.time;
-  if (told && (JudgesReports(failure.oracle) || failure.oracle == "check")) {
+  if (told && (JudgesVotes(failure.oracle) || failure.oracle == "check")) {
     const ReportSubject subject = SubjectOf(*last_);
     traced.node = NodeOf(*last_);
     if (!subject.object.empty()) traced.object = book_->Number(subject.object);

@@ -35,6 +35,10 @@ class ClaimsTest : public testing::Test {
     Send(from, to, ReadReply{"k", 0, EntryId(version), std::move(pending), false, std::nullopt});
   }
   void EndList(NodeId from, NodeId to) { Send(from, to, ListReply{0, {}, /*finished=*/true, ""}); }
+  void ReadAlone(const char* object) {
+    cluster_[n1].OnReadBegun(object, ++reads_);
+    cluster_[n1].OnReadEnded(object, EntryId());
+  }
   void Learn(uint64_t entry) { cluster_[n2].OnChosen("k", EntryId(entry), Value()); }
 
   // Node 1 starts without its votes. Returns what its store then holds.
@@ -108,6 +112,7 @@ class ClaimsTest : public testing::Test {
   Ledger& ledger_ = cluster_.oracles().ledger();
   Configuration newest_;
   Generation generation_;
+  uint64_t reads_ = 0;
 };
 
 TEST_F(ClaimsTest, AnAnswerFromBeforeAReadDoesNotConfirmIt) {
@@ -163,11 +168,42 @@ TEST_F(ClaimsTest, UnchangedIsFalseAfterAPromise) {
   ExpectFailure("votes are remembered", "but has shown m=1.2");
 }
 
-TEST_F(ClaimsTest, NothingIsJudgedAfterADiskHasLied) {
-  Answer(n2, n1, 0, {{1, n2}, {}, nullptr});
-  cluster_[n2].has_lied = true;
+TEST_F(ClaimsTest, AnOldDiskExcusesOnlyTheEarlierVotesOfItsNode) {
+  for (const NodeId node : {n2, n3}) Answer(node, n1, 0, {{1, n2}, {}, nullptr});
+  cluster_[n2].OnOldDisk();
+  cluster_[n2].RecordOpened({});
   Answer(n2, n1, 0);
   ExpectFine();
+  Answer(n3, n1, 0);
+  ExpectFailure("votes are remembered", "n3/s0 shows");
+  judge_.ClearFailure();
+  Answer(n2, n1, 0, {{2, n2}, {}, nullptr});
+  Answer(n2, n1, 0);
+  ExpectFailure("votes are remembered", "n2/s0 shows");
+}
+
+TEST_F(ClaimsTest, AnExemptIntervalIsCountedAndEnds) {
+  cluster_.oracles().ExemptInterval("for a while");
+  ReadAlone("k");
+  ExpectFine();
+  cluster_.oracles().ExemptInterval(nullptr);
+  ReadAlone("k");
+  ExpectFailure("reads have a quorum", "only 1 replicas");
+  EXPECT_EQ(judge_.tally("reads have a quorum"), (Tally{1, {{"for a while", 1}}}));
+}
+
+TEST_F(ClaimsTest, AnAcceptedLossExemptsOnlyTheObjectsThatHaveLostAValue) {
+  for (const char* name : {"lost", "kept"}) {
+    ObjectTrack& object = ledger_.Of(name);
+    object.At(EntryId(1)).accepts.push_back({{1, n2}, ProposalId()});
+    for (const NodeId node : {n2, n3}) object.nodes[IndexOf(node)].recovering = true;
+  }
+  ledger_.Of("kept").nodes[IndexOf(n1)].held_accept = {1, n2};
+  cluster_[n2].OnLossAccepted();
+  ReadAlone("lost");
+  ExpectFine();
+  ReadAlone("kept");
+  ExpectFailure("reads have a quorum", "reads kept");
 }
 
 TEST_F(ClaimsTest, UnchangedIsFalseBeforeALostReplicaHasRejoined) {

@@ -73,6 +73,19 @@ TEST_F(SizeLimitTest, NoEntryGrowsBeyondIt) {
   EXPECT_TRUE(judge.failed());
 }
 
+TEST_F(SizeLimitTest, AnEntryMayBeLargerOnlyIfAllItsRequestsRestore) {
+  Request request{"k", {MakeCommand("SET k v")}, {}};
+  request.restores = true;
+  cluster.Begin(request, Instant());
+  cluster[NodeId(1)].OnProposing(Value(), request, {});
+  Choose(1, 3000);
+  EXPECT_FALSE(judge.failed());
+  request.restores = false;
+  cluster[NodeId(1)].OnProposing(Value(), request, {});
+  Choose(2, 3001);
+  EXPECT_TRUE(judge.failed());
+}
+
 TEST_F(SizeLimitTest, ARefusalNeedsALargeStateDuringTheRequest) {
   Choose(1, 1000);
   ResultFn early = Append();
@@ -87,17 +100,29 @@ TEST(WatchIsolates, OnlyReadsAndAbortedTransactionsMayFollowAWatchInItsEntry) {
   const Request watch{"k", {model::LookAt("k")}, {}}, read{"k", {MakeCommand("GET k")}, {}},
       write{"k", {MakeCommand("SET k v")}, {}};
   const std::vector replies{model::Reply::Null()};
-  RequestLog log({"k"});
+  PlayedCluster cluster({kWatchIsolatesName});
+  PlayedReplica& replica = cluster[NodeId(1)];
   Value value, other;
   other.id.number = 2;
-  log.OnProposing(value, write, replies, Instant());
-  EXPECT_FALSE(log.HasWatch("k", value));
-  log.OnProposing(value, watch, replies, Instant());
-  EXPECT_TRUE(log.HasWatch("k", value));
-  EXPECT_FALSE(log.HasWatch("k", other));
-  EXPECT_NE(FindWriteBehindWatch(write, replies), std::nullopt);
-  EXPECT_EQ(FindWriteBehindWatch(write, {}), std::nullopt);
-  EXPECT_EQ(FindWriteBehindWatch(read, replies), std::nullopt);
+  for (const Request& request : {write, watch, read}) replica.OnProposing(value, request, replies);
+  replica.OnProposing(value, write, {});
+  for (const Request& request : {write, watch}) replica.OnProposing(other, request, replies);
+  EXPECT_FALSE(cluster.judge().failed());
+  replica.OnProposing(other, write, replies);
+  EXPECT_TRUE(cluster.judge().failed());
+}
+
+TEST(OneEntryPerId, AForwardedWriteMayBeProposedTwiceButChosenOnlyOnce) {
+  PlayedCluster cluster({"exactly once"});
+  const Request write{"k", {MakeCommand("INCR k")}, {ClientId(RequestId::kByReplica), 1, {}}};
+  Value values[2];
+  values[1].id.number = 2;
+  for (const Value& value : values)
+    cluster[NodeId(1)].OnProposing(value, write, {model::Reply::Integer(1)});
+  cluster[NodeId(1)].OnChosen("k", EntryId(1), values[0]);
+  EXPECT_FALSE(cluster.judge().failed());
+  cluster[NodeId(1)].OnChosen("k", EntryId(2), values[1]);
+  EXPECT_TRUE(cluster.judge().failed());
 }
 
 TEST(RequestLog, TellsThePlaceAndTheTimeOfARequestWithoutNameOrAnswer) {

@@ -20,11 +20,9 @@ struct PlayedReplica final : ObservedReplica {
   bool holds() const override { return true; }
   std::optional<Generations> StoredGenerations() const override { return stored; }
   uint64_t StoredLogEnd() const override { return 10; }
-  bool DiskHasLied() const override { return has_lied; }
   bool ReportsMissingData() const override { return is_behind; }
 
   Generations stored;
-  bool has_lied = false;
   bool is_behind = false;
 };
 
