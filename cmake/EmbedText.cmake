@@ -1,14 +1,15 @@
 # paxosstore_embed_text(OUT file.cc NAME symbol [SCRIPT] FILES a.js b.js...): a source file that defines
 # `const EmbeddedText paxsim::reports::symbol` (sim/lib/reports/embedded_text.h), the files one after the other. It is written
 # anew whenever one of them changes. SCRIPT: the text is wrapped so that it means the same in HTML and in XML.
+# With NAMESPACE, the symbol is a std::string_view in that namespace instead.
 function(paxosstore_embed_text)
-  cmake_parse_arguments(E "SCRIPT" "OUT;NAME" "FILES" ${ARGN})
+  cmake_parse_arguments(E "SCRIPT" "OUT;NAME;NAMESPACE" "FILES" ${ARGN})
   list(TRANSFORM E_FILES PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
   string(REPLACE ";" "|" files "${E_FILES}")
   add_custom_command(
     OUTPUT "${E_OUT}"
     COMMAND "${CMAKE_COMMAND}" "-DOUT=${E_OUT}" "-DNAME=${E_NAME}" "-DSCRIPT=${E_SCRIPT}" "-DFILES=${files}"
-      -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
+      "-DNAMESPACE=${E_NAMESPACE}" -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
     DEPENDS ${E_FILES} "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
     VERBATIM)
 endfunction()
@@ -33,15 +34,25 @@ endforeach()
 if(SCRIPT)
   set(text "/*<![CDATA[*/\n${text}/*]]>*/")
 endif()
-string(SHA256 hash "${text}")
+set(value "R\"embedded(${text})embedded\"")
+if(NAMESPACE)
+  set(header "<string_view>")
+  set(type std::string_view)
+else()
+  set(NAMESPACE paxsim::reports)
+  set(header "\"sim/lib/reports/embedded_text.h\"")
+  set(type EmbeddedText)
+  string(SHA256 hash "${text}")
+  string(APPEND value ", \"${hash}\"")
+endif()
 file(WRITE "${OUT}" "// Written by cmake/EmbedText.cmake.
-#include \"sim/lib/reports/embedded_text.h\"
+#include ${header}
 
 // Longer than compilers have to bear; ours do.
 #pragma GCC diagnostic ignored \"-Woverlength-strings\"
 
-namespace paxsim::reports {
-extern const EmbeddedText ${NAME};
-const EmbeddedText ${NAME} = {R\"embedded(${text})embedded\", \"${hash}\"};
-}  // namespace paxsim::reports
+namespace ${NAMESPACE} {
+extern const ${type} ${NAME};
+const ${type} ${NAME} = {${value}};
+}  // namespace ${NAMESPACE}
 ")

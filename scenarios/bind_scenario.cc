@@ -82,9 +82,10 @@ void BindTypes(const Io& io, sim::TypesOfTen* of_ten) {
 }
 
 bool IsKnown(std::string_view command) {
-  return std::ranges::any_of(sim::AllForms(), [&](const sim::TypeForms& forms) {
-    return std::ranges::find(forms.commands, command, sim::NameOf) != forms.commands.end();
-  });
+  for (size_t type = 0; type < model::kKeyTypes; ++type) {
+    if (sim::HasForm(static_cast<model::KeyType>(type), command)) return true;
+  }
+  return false;
 }
 
 // Parses a command name and its weight, such as "set 30".
@@ -174,6 +175,7 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   io.Flag("final_reads", &workload->final_reads);
   BindTypes(io, &workload->of_ten);
   BindChance(io, "wrong_type", &workload->wrong_type);
+  BindChance(io, "unusual_arguments", &workload->unusual_arguments);
   io.Time("think", &workload->think);
   BindChance(io, "sticky", &workload->sticky);
   io.Time("latency", &workload->latency.base);

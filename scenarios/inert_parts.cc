@@ -43,9 +43,8 @@ void RejectUnsentCommands(const FieldReader& in, const sim::WorkloadSpec& worklo
   if (workload.mix.empty()) return;
   const std::set<model::KeyType> types = sim::CommandMaker(&workload).TypesOfKeys();
   for (const sim::CommandWeight& named : workload.mix) {
-    const bool is_sent = std::ranges::any_of(types, [&](model::KeyType type) {
-      return sim::HasForm(sim::AllForms()[static_cast<size_t>(type)].commands, named.command);
-    });
+    const bool is_sent = std::ranges::any_of(
+        types, [&](model::KeyType type) { return sim::HasForm(type, named.command); });
     in.Check(is_sent, "mix",
              "\"" + named.command +
                  "\" would never be sent, because no key has its type; set a field such as "

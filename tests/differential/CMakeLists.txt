@@ -1,6 +1,6 @@
 paxosstore_test(redis_twin_test
   SOURCES redis_judge.cc redis_twin_test.cc reference_model_test.cc
-  LIBRARIES net_server net_system sim_workload rapidcheck
+  LIBRARIES net_server net_system sim_workload rapidcheck absl::time
   LABELS property)
 # At length, for a night: only "ctest -C Nightly -L nightly" (tools/test -C Nightly -L nightly) runs it.
 add_test(NAME redis_twin_nightly COMMAND redis_twin_test CONFIGURATIONS Nightly WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")

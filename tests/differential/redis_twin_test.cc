@@ -1,13 +1,21 @@
-// Random sequences of commands.txt, family by family: our replies are Redis's, byte by byte.
+// Sends random sequences of commands from the simulator's grammar to our server and to Redis. The
+// replies must be equal byte by byte, apart from what differences.txt lists.
 //
 // A longer run: RC_PARAMS="max_success=100000".
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
 #include <fstream>
-#include <map>
-#include <sstream>
 
+#include "absl/strings/ascii.h"
+#include "absl/strings/escaping.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
+#include "absl/strings/str_split.h"
+#include "absl/time/clock.h"
+#include "core/model/command_table.h"
+#include "sim/store/clients/workload/commands/forms.h"
 #include "tests/differential/redis_judge.h"
 #include "tests/differential/redis_process.h"
 #include "tests/net/server_fixture.h"
@@ -15,48 +23,111 @@
 namespace paxosstore::net {
 namespace {
 
-using Families = std::map<std::string, std::vector<Argv>>;
-
-Families ReadFamilies() {
-  Families families;
-  std::ifstream file("tests/differential/commands.txt");
-  std::string family;
-  for (std::string line; std::getline(file, line);) {
-    if (line.empty() || line[0] == '#') continue;
-    if (line.starts_with("= ")) {
-      family = line.substr(2);
-      continue;
-    }
-    std::istringstream words(line);
-    families[family].emplace_back(std::istream_iterator<std::string>(words),
-                                  std::istream_iterator<std::string>());
-  }
-  return families;
-}
-
-// What may stand in the place of a capital letter.
-const std::map<std::string, std::vector<std::string>> kDrawn = {
-    {"K", {"{t}a", "{t}b", "{t}c"}},
-    {"V", {"", "a", "b", "ab", "1", "7", "-12", "007", "x\r\ny"}},
-    {"F", {"f", "g", "", "h"}},
-    {"N", {"0", "1", "2", "5"}},
-    {"I", {"-100", "-3", "-2", "-1", "0", "1", "2", "3", "100"}},
-    {"S", {"-inf", "-2", "-0.5", "0", "1", "1.5", "3", "1e3", "inf"}},
-    {"B", {"-inf", "(-2", "-0.5", "0", "(0", "1", "(1.5", "3", "+inf", "(inf"}},
-    {"L", {"-", "+", "[a", "(a", "[ab", "(b", "[", "[b"}},
-    {"E", {"0", "1-0", "1-1", "2", "2-1", "3-0", "4-5"}},
-    {"G", {"g", "h"}},
-    {"C", {"ann", "bob"}},
-    {"P", {"*", "{t}[ab]", "?t?a", "x*"}},
+// A family lists the sections of the grammar from which one sequence is drawn.
+using Family = std::vector<std::string>;
+const Family kFamilies[] = {
+    {"strings"},
+    {"strings: expiry", "strings: locks", "any type: expiry", "strings", "any type"},
+    {"hashes"},
+    {"lists"},
+    {"sets"},
+    {"sorted sets"},
+    {"sorted sets", "sets"},
+    {"sorted sets: equal scores"},
+    {"streams"},
+    {"streams", "streams: groups"},
+    {"any type", "any type: expiry", "strings", "hashes", "lists", "sets", "sorted sets", "streams",
+     "streams: groups"},
 };
 
-Argv AnyOf(const std::vector<Argv>& forms) {
-  Argv argv = *rc::gen::elementOf(forms);
-  for (std::string& word : argv) {
-    const auto drawn = kDrawn.find(word);
-    if (drawn != kDrawn.end()) word = *rc::gen::elementOf(drawn->second);
+std::string LineOf(const Argv& argv) { return absl::CEscape(absl::StrJoin(argv, " ")); }
+
+// Returns the first word of the row of differences.txt that matches, or "".
+std::string TreatmentOf(const Argv& argv, std::string_view our_reply = "") {
+  static const auto kRows = [] {
+    std::vector<std::pair<std::string, testing::Matcher<std::string>>> rows;
+    std::ifstream file("tests/differential/differences.txt");
+    for (std::string line; std::getline(file, line);) {
+      if (line.empty() || line[0] == '#') continue;
+      const size_t space = line.find(' ');
+      rows.emplace_back(line.substr(0, space), testing::ContainsRegex(line.substr(space + 1)));
+    }
+    return rows;
+  }();
+  const std::string line = absl::AsciiStrToUpper(LineOf(argv) + " => " + std::string(our_reply));
+  for (const auto& [treatment, matcher] : kRows) {
+    if (matcher.Matches(line)) return treatment;
   }
+  return "";
+}
+
+Argv DrawArgv(const Family& family, bool counter, sim::RandomStream& random) {
+  const Argv keys = {"{t}a", "{t}b", "{t}c"};
+  // No key expires during a sequence, and its expiry times lie far apart.
+  const std::string seconds = std::to_string(3'000'000 + random.Below(1'000'000'000)) + "000";
+  const sim::Occurrence at{
+      .key = keys[random.Below(2) == 0 ? 0 : random.Below(3)],
+      .other_key = keys[random.Below(3)],
+      .unique = "v" + std::to_string(random.Below(20)) + ";",
+      .counter = counter,
+      .bound = {{"ttl-seconds", {seconds}},
+                {"ttl-ms", {seconds + "000"}},
+                {"unix-seconds", {seconds}},
+                {"unix-ms", {seconds + "000"}},
+                {"seed", {"SEED"}},
+                {"inexact-score", {"0.25"}}}};  // Redis 7.0 prints those with more digits.
+  const auto forms = sim::FormsOf(family[random.Below(family.size())]);
+  const sim::CommandForm& form =
+      random.Below(2) == 0 ? DrawForm(forms, random) : forms[random.Below(forms.size())];
+  Argv argv =
+      random.Below(3) == 0 ? DrawUnusual(form, at, random) : DrawCommand(form, at, random).words;
+  std::erase(argv, "SEED");
   return argv;
+}
+
+// Draws at most one command for each seed, so that a sequence shrinks with its seeds.
+std::vector<Argv> DrawSequence(const Family& family, bool counter,
+                               const std::vector<uint64_t>& seeds) {
+  std::vector<Argv> commands;
+  for (const uint64_t seed : seeds) {
+    sim::RandomStream random(seed, nullptr);
+    Argv argv = DrawArgv(family, counter, random);
+    const auto parsed = model::ParseCommand(argv);
+    const auto* const command = std::get_if<model::Command>(&parsed);
+    const auto has_tag = [](std::string_view key) { return key.starts_with("{t}"); };
+    if (command != nullptr && !std::ranges::all_of(command->Keys(), has_tag)) continue;
+    if (TreatmentOf(argv) == "skip") continue;
+    // Inside a transaction, a blocking command answers at once.
+    const bool waits =
+        (model::FindCommand(argv[0])->flags & model::kFlagWaits) != 0 && command != nullptr;
+    if (waits) commands.push_back({"MULTI"});
+    commands.push_back(std::move(argv));
+    if (waits) commands.push_back({"EXEC"});
+  }
+  return commands;
+}
+
+bool RepliesAgree(const Argv& argv, std::string_view wanted, std::string_view got,
+                  int64_t took_ms) {
+  if (Comparable(argv[0], wanted) == Comparable(argv[0], got)) return true;
+  const std::string treatment = TreatmentOf(argv, got);
+  const Argv a = absl::StrSplit(std::string(wanted), "\r\n"),
+             b = absl::StrSplit(std::string(got), "\r\n");
+  if (treatment == "kind") return a[0] == b[0];
+  if (treatment == "error") return wanted[0] == '-' && got[0] == '-';
+  if (treatment == "nil") return a[0] == "$-1" && b[0] == "*-1";
+  if (treatment == "zero") {
+    return absl::StrReplaceAll(std::string(wanted),
+                               {{"$2\r\n-0\r", "$1\r\n0\r"}, {",-0\r", ",0\r"}}) == got;
+  }
+  const auto is_time = [](const std::string& line) {
+    return line.starts_with(':') && line[1] != '-';
+  };
+  return treatment == "time" && std::ranges::equal(a, b, [&](const auto& x, const auto& y) {
+           return x == y ||
+                  (is_time(x) && is_time(y) &&
+                   std::abs(std::stoll(x.substr(1)) - std::stoll(y.substr(1))) <= took_ms);
+         });
 }
 
 class RedisTwin : public ServerTest {
@@ -70,23 +141,31 @@ class RedisTwin : public ServerTest {
     return ours_->got;
   }
 
-  void Compare(const std::vector<Argv>& commands, const std::string& protocol) {
+  // Returns the commands up to the first one whose replies differ, and those replies, or "".
+  std::string FindDifference(std::vector<Argv> commands, const std::string& protocol) {
+    for (const char* pattern : {"*", "{t}[ab]", "?t?a", "x*"})
+      commands.push_back({"KEYS", pattern});
     std::string requests = ToRequest({"FLUSHALL"}) + ToRequest({"HELLO", protocol});
     for (const Argv& argv : commands) requests += ToRequest(argv);
     const size_t count = commands.size() + 2;
-    const std::string redis = redis_.Ask(requests, count), ours = AskOurs(requests, count);
+    backend_.now_ms = absl::ToUnixMillis(absl::Now());
+    const std::string redis = redis_.Ask(requests, count);
+    const int64_t took_ms = absl::ToUnixMillis(absl::Now()) - backend_.now_ms + 1;
+    const std::string ours = AskOurs(requests, count);
     const auto wanted = SplitReplies(redis), got = SplitReplies(ours);
-    RC_ASSERT(wanted.size() == count);
-    RC_ASSERT(got.size() == count);
-    std::string story;
+    if (wanted.size() != count || got.size() != count) return "the number of replies is wrong";
+    std::string story = "RESP" + protocol;
     for (size_t i = 0; i < commands.size(); ++i) {
-      story += "\n";
-      for (const std::string& word : commands[i]) story += testing::PrintToString(word) + " ";
-      const std::string& name = commands[i][0];
-      if (Comparable(name, wanted[i + 2]) == Comparable(name, got[i + 2])) continue;
-      RC_FAIL("RESP" + protocol + story + "\nRedis: " + testing::PrintToString(wanted[i + 2]) +
-              "\nwe:    " + testing::PrintToString(got[i + 2]));
+      story += "\n" + LineOf(commands[i]);
+      // The reply of EXEC is "*1\r\n", followed by the reply of the command before it.
+      const size_t is_exec = commands[i][0] == "EXEC" ? 1 : 0;
+      if (RepliesAgree(commands[i - is_exec], wanted[i + 2].substr(4 * is_exec),
+                       got[i + 2].substr(4 * is_exec), took_ms))
+        continue;
+      return story + "\nRedis: " + testing::PrintToString(wanted[i + 2]) +
+             "\nwe:    " + testing::PrintToString(got[i + 2]);
     }
+    return "";
   }
 
  private:
@@ -95,13 +174,14 @@ class RedisTwin : public ServerTest {
 };
 
 TEST_F(RedisTwin, RepliesAreRedissByteByByte) {
-  const Families families = ReadFamilies();
-  ASSERT_GE(families.size(), 6u);
-  for (const auto& [family, forms] : families) {
-    EXPECT_TRUE(rc::check(family, [&] {
-      const auto commands =
-          *rc::gen::container<std::vector<Argv>>(rc::gen::exec([&] { return AnyOf(forms); }));
-      Compare(commands, *rc::gen::element<std::string>("2", "3"));
+  const auto seed =
+      rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<uint64_t>()));
+  for (const Family& family : kFamilies) {
+    EXPECT_TRUE(rc::check(absl::StrJoin(family, ", "), [&](bool counter, bool resp3) {
+      const auto seeds = *rc::gen::container<std::vector<uint64_t>>(seed);
+      const std::string difference =
+          FindDifference(DrawSequence(family, counter, seeds), resp3 ? "3" : "2");
+      if (!difference.empty()) RC_FAIL(difference);
     }));
   }
 }

@@ -14,6 +14,7 @@
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/model/reference/reference.h"
 #include "tests/differential/redis_process.h"
+#include "tests/sim/store/workload/every_form.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -31,14 +32,8 @@ WorkloadSpec EverythingOfRedis(const Sizes& sizes) {
   spec.of_ten = {0, 1, 0, 2, 2, 2, 1};
   spec.wrong_type = {1, 20};
   spec.sizes = sizes;
-  std::set<std::string> named = {"set/handover", "delifeq", "eval/undone"};
-  for (const TypeForms& forms : AllForms()) {
-    for (const CommandForm& form : forms.commands) {
-      if (forms.type == model::KeyType::kTable || !named.insert(NameOf(form)).second) continue;
-      spec.mix.push_back(
-          {NameOf(form), std::max(form.weight, IsForAnyType(NameOf(form)) ? 1u : 4u)});
-    }
-  }
+  spec.mix = MixOfEveryForm({"set/handover", "delifeq", "delex", "eval/undone", "dump", "restore",
+                             "restore/expiring", "object", "memory"});
   return spec;
 }
 

@@ -44,6 +44,9 @@ These differences from Redis concern several commands:
   outside the command's range of cursors gets `ERR invalid cursor`.
 - **Each call of `HSCAN` reads the whole hash**, in pieces, and `SCAN` does the same with a `{tag}` of more than 1,000 keys.
   To limit that work, their pages grow beyond `COUNT`: from some 3,000 elements on, up to a sixteenth of them or 32 MiB.
+- **Malformed commands** are rejected before their keys are looked at, and some with another text, mostly those on streams.
+- **Trimming a stream with `~`** removes only full blocks of 100 entries. Redis also removes the last block if none of it is to be kept.
+- Inside `MULTI`, `BLMOVE` and `BRPOPLPUSH` on an empty list give RESP2 clients a null array instead of a null string.
 - `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI`.
 - **Scripts** can call all commands on the keys of their object, and `PUBLISH`, `SPUBLISH`, `TIME`, `PING` and `ECHO`. A blocking
   command returns at once. `KEYS` and `SCAN` list only the script's object, so their pattern must begin with its `{tag}` or its

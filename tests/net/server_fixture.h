@@ -44,6 +44,7 @@ class MemoryBackend : public Backend {
     if (others_write) states_["z" + std::to_string(1'000'000 + objects.size())].head.keys["z"];
     if (outcome == Outcome::kOk) {
       model::WholeState& state = states_[request.object];
+      state.head.stamp_ms = now_ms;
       const bool unchanged = std::ranges::all_of(request.unchanged, [&](const SeenKey& seen) {
         return ContentOf(state.head, state.elements, seen.key) == seen.content;
       });
@@ -129,6 +130,7 @@ class MemoryBackend : public Backend {
   }
 
   Outcome outcome = Outcome::kOk;
+  int64_t now_ms = 0;  // the time at which commands are evaluated
   uint32_t queued_max = 4096;
   bool quorum = true;
   bool lists_refused = false;

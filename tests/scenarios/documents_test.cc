@@ -55,8 +55,8 @@ bool Same(const std::string& a, const std::string& b) {
 // that is on.
 std::string DefaultOf(const std::string& part, const std::string& field) {
   if (part == "workload.mix") {
-    const auto forms = sim::StringForms().commands;
-    const auto form = std::ranges::find(forms, field, &sim::CommandForm::command);
+    const auto forms = sim::FormsOf("strings");
+    const auto form = std::ranges::find(forms, field, &sim::CommandForm::name);
     return form == forms.end() ? "" : std::to_string(form->weight);
   }
   std::string text, path = part;

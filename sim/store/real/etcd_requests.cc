@@ -10,9 +10,8 @@ namespace paxosstore::sim::real {
 
 std::string WhyNotEtcd(const sim::WorkloadSpec& workload) {
   for (const sim::CommandWeight& one : workload.mix) {
-    const bool expires = sim::HasForm(sim::KeyExpiryForms(), one.command) ||
-                         sim::HasForm(sim::StringExpiryForms(), one.command) ||
-                         sim::HasForm(sim::LockForms(), one.command);
+    const std::string& section = sim::FindForm(one.command)->section;
+    const bool expires = section.ends_with(": expiry") || section.ends_with(": locks");
     if (expires) return "keys of etcd do not expire as this workload needs it";
   }
   if (workload.of_ten == sim::TypesOfTen{}) return "";

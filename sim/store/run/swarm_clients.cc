@@ -1,8 +1,8 @@
 // A swarm draws how many clients there are and how they behave.
 
 #include <set>
-#include <span>
 #include <string>
+#include <string_view>
 
 #include "core/model/limits.h"
 #include "core/replica/context/shard_options.h"
@@ -89,13 +89,16 @@ class MixDraws {
   void Remove(const std::string& name) {
     std::erase_if(*mix_, [&](const CommandWeight& one) { return one.command == name; });
   }
+  void RemoveAll(std::string_view section) {
+    for (const CommandForm& form : FormsOf(section)) Remove(form.name);
+  }
   // Adds the main reads and writes, and some of the other forms. Those that a scenario sends only
   // on request get `rare_weight`.
-  void AddSome(std::span<const CommandForm> forms, uint32_t rare_weight) {
+  void AddSome(std::string_view section, uint32_t rare_weight) {
     constexpr uint32_t kMainWeight = 15;
-    for (const CommandForm& form : forms) {
+    for (const CommandForm& form : FormsOf(section)) {
       if (form.weight < kMainWeight && !random_->Chance(share_)) continue;
-      Add(NameOf(form), form.weight == 0 ? rare_weight : form.weight);
+      Add(form.name, form.weight == 0 ? rare_weight : form.weight);
     }
   }
 
@@ -109,12 +112,12 @@ class MixDraws {
 void DrawExpiry(RandomStream& random, bool has_strings, MixDraws& mix, Sizes* sizes) {
   if (random.Below(2) != 0) return;
   sizes->time_to_live = Milliseconds(int64_t{16} << random.Below(9));
-  mix.AddSome(KeyExpiryForms(), 2);
+  mix.AddSome("any type: expiry", 2);
   mix.Add("pexpire", 4);
   if (!has_strings) return;
-  if (random.Below(3) != 0) return mix.AddSome(StringExpiryForms(), 10);
-  for (const CommandForm& form : StringForms().commands) mix.Remove(NameOf(form));
-  mix.AddSome(LockForms(), 10);
+  if (random.Below(3) != 0) return mix.AddSome("strings: expiry", 10);
+  mix.RemoveAll("strings");
+  mix.AddSome("strings: locks", 10);
   mix.Add("set/lock", 40);
   mix.Add("get", 20);
 }
@@ -127,27 +130,29 @@ void DrawStreamMix(RandomStream& random, bool all_named, MixDraws& mix) {
     mix.Remove("xadd");
     mix.Add("xadd/clock", 40);
   }
-  if (random.Below(2) != 0) return;
-  for (const char* name : {"xgroup", "xreadgroup", "xreadgroup/again", "xack", "xpending"}) {
-    mix.Add(name, 12);
-  }
+  if (random.Below(3) == 0) return;
+  mix.AddSome("streams: groups", 8);
+  for (const char* name : {"xgroup", "xreadgroup", "xack", "xpending"}) mix.Add(name, 12);
+}
+
+void DrawEqualScores(MixDraws& mix) {
+  mix.RemoveAll("sorted sets");
+  mix.AddSome("sorted sets: equal scores", 8);
+  mix.Add("zadd/equal", 40);
+  for (const char* name : {"zrem", "zpopmin", "zrange", "zrank"}) mix.Add(name, 8);
 }
 
 void DrawMix(RandomStream& random, bool has_size_limit, WorkloadSpec* workload) {
   const std::set<model::KeyType> types = CommandMaker(workload).TypesOfKeys();
   workload->mix.clear();
   MixDraws mix(&random, &workload->mix);
-  for (const TypeForms& forms : {StringForms(), HashForms(), TableForms(), ListForms(), SetForms(),
-                                 SortedSetForms(), StreamForms()}) {
-    if (types.contains(forms.type)) mix.AddSome(forms.commands, 4);
-  }
+  for (const model::KeyType type : types) mix.AddSome(SectionOf(type), 3);
   if (has_size_limit && types.contains(model::KeyType::kString)) mix.Add("append", 60);
-  // In a swarm, large hashes come from the drawn sizes and not from these forms.
-  mix.Remove("hset/old");
-  mix.Remove("hmget/old");
+  if (types.contains(model::KeyType::kSortedSet) && random.Below(5) == 0) DrawEqualScores(mix);
   if (types.contains(model::KeyType::kStream))
     DrawStreamMix(random, workload->nameless.numerator == 0, mix);
-  if (random.Below(2) == 0) mix.AddSome(KeyForms(), 2);
+  if (random.Below(2) == 0) mix.AddSome("any type", 2);
+  if (random.Below(8) == 0) mix.Add("eval/call", 20);
   DrawExpiry(random, types.contains(model::KeyType::kString), mix, &workload->sizes);
   // Without DEL, a key would keep a wrong type for the rest of the run.
   mix.Add("del", 1u << random.Below(3));
@@ -182,6 +187,7 @@ void DrawCommands(RandomStream& random, Scenario* scenario) {
   DrawSizes(random, scenario);
   DrawMix(random, scenario->world.shard->object_bytes_max < model::kObjectBytesMax,
           &scenario->workload);
+  scenario->workload.unusual_arguments = DrawOptionalChance(random, 2, {1, 3});
   scenario->workload.final_reads = true;
 }
 

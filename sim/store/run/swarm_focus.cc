@@ -32,6 +32,7 @@ constexpr Focus kFocuses[] = {
     {2, DrawReplacedMachineRun},
     {3, DrawSlowCopiesRun},
     {2, DrawMissedWakeUpsRun},
+    {2, DrawLargeCollectionsRun},
     {2, DrawTransactionsRun, /*keeps_faults=*/true},
 };
 

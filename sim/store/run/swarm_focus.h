@@ -37,6 +37,7 @@ void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario);
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawReadersRun(RandomStream& random, Scenario* scenario);
 void DrawBacklogRun(RandomStream& random, Scenario* scenario);
+void DrawLargeCollectionsRun(RandomStream& random, Scenario* scenario);
 void DrawLargeValuesRun(RandomStream& random, Scenario* scenario);
 
 // These functions change the scenario to stress disk damage and its repair. Defined in

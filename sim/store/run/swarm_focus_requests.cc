@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/replica/context/shard_options.h"
+#include "sim/store/clients/workload/commands/forms.h"
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
@@ -103,6 +104,37 @@ void DrawBacklogRun(RandomStream& random, Scenario* scenario) {
   for (const NodeId node : {NodeId(1), NodeId(2)})
     scenario->events.push_back(
         {.at = at, .kind = faults::kStallDisk, .node = node, .length = length});
+}
+
+// One collection grows to thousands of elements, or to large ones. Few clients use it, so that its
+// history stays cheap to check, and it is copied at the default rate.
+void DrawLargeCollectionsRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  *scenario->world.shard = {.anti_entropy_every = Milliseconds(120)};
+  scenario->world.link = {};
+  scenario->world.store.segment_bytes = 256 << 10;
+  const auto type = static_cast<model::KeyType>(1 + random.Below(model::kKeyTypes - 1));
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 2,
+              .objects = 1,
+              .tagged_of_ten = random.Below(2) == 0 ? 10u : 0,
+              .wrong_type = {},
+              .mix = {{"copy", 2}, {"dump", 1}},
+              .final_reads = true,
+              .think = Milliseconds(50)};
+  workload.of_ten[static_cast<size_t>(type)] = 10;
+  for (const CommandForm& form : FormsOf(SectionOf(type))) {
+    if (form.name != "xadd/clock") workload.mix.push_back({form.name, std::max(form.weight, 1u)});
+  }
+  if (random.Below(4) == 0) {
+    workload.sizes.value_bytes = 16'384u << random.Below(4);
+  } else {
+    workload.sizes.elements = 512u << random.Below(4);
+  }
+  scenario->fault_time = Seconds(3);
+  for (const char* family : {"crashes", "partitions", "wipes"}) {
+    if (random.Below(2) == 0) scenario->faults[family] = RateOf(1000, 600);
+  }
 }
 
 // The values are so large that they take a noticeable time on the links and disks.

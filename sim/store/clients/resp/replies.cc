@@ -68,9 +68,16 @@ bool HasShape(const model::Reply& reply, std::string_view shape) {
 
 model::Reply AsResp3(std::string_view command, model::Reply reply) {
   if (reply.kind != ReplyKind::kArray) return reply;
-  if (command == "hgetall" || command == "table.get") reply.kind = ReplyKind::kMap;
-  if (command == "table.scan") {
+  if (command == "hgetall" || command == "table.get" || command == "lcs")
+    reply.kind = ReplyKind::kMap;
+  if (command == "table.scan" || command == "table.describe") {
     for (model::Reply& row : reply.items) row = AsResp3("table.get", std::move(row));
+  }
+  if (command == "xinfo" && !reply.items.empty()) {
+    // The maps of streams, groups and consumers are recognized by their first field.
+    if (reply.items[0].text == "length" || reply.items[0].text == "name")
+      reply.kind = ReplyKind::kMap;
+    for (model::Reply& item : reply.items) item = AsResp3(command, std::move(item));
   }
   if (command != "xread" && command != "xreadgroup") return reply;
   std::vector<model::Reply> flat;

@@ -16,7 +16,10 @@ namespace {
 // The Zipf weight of the first object. Weights are integers, so that every machine draws the same
 // objects.
 constexpr uint64_t kZipfOne = 1'000'000'000;
-constexpr size_t kUsualWords = 3;
+// From this value of Sizes::elements on, a request may repeat a command that adds one element.
+constexpr uint32_t kLargeCollection = 256;
+// The longest timeout of a blocking command in the grammar.
+constexpr int64_t kDrawnWaitMsMax = 100;
 
 bool IsTagged(const WorkloadSpec& spec, uint32_t object) {
   return object % 10 < spec.tagged_of_ten;
@@ -35,26 +38,15 @@ model::KeyType TypeAt(const TypesOfTen& of_ten, uint32_t place) {
   return model::KeyType::kString;
 }
 
-// Returns the type of the next command, which occasionally differs from the type of the key.
-model::KeyType DrawType(const WorkloadSpec& spec, model::KeyType of_key, RandomStream& random) {
-  if (spec.of_ten == TypesOfTen{} || !random.Chance(spec.wrong_type)) return of_key;
-  return of_key == model::KeyType::kString ? model::KeyType::kHash : model::KeyType::kString;
-}
-
-// Returns true if the mix names a command of this type. Commands for keys of any type do not count.
-bool Names(const std::vector<CommandWeight>& mix, const TypeForms& forms) {
-  return std::ranges::any_of(mix, [&](const CommandWeight& named) {
-    return !IsForAnyType(named.command) && HasForm(forms.commands, named.command);
+std::vector<uint32_t> WeightsOf(const std::vector<CommandWeight>& mix, model::KeyType type) {
+  const bool named = std::ranges::any_of(mix, [type](const CommandWeight& one) {
+    return HasForm(type, one.command) && !IsForAnyType(one.command);
   });
-}
-
-std::vector<uint32_t> WeightsOf(const std::vector<CommandWeight>& mix, const TypeForms& forms) {
-  const bool named = Names(mix, forms);
   std::vector<uint32_t> weights;
-  for (const CommandForm& form : forms.commands) {
-    const auto found = std::ranges::find(mix, NameOf(form), &CommandWeight::command);
+  for (const CommandForm* form : FormsFor(type)) {
+    const auto found = std::ranges::find(mix, form->name, &CommandWeight::command);
     const uint32_t wanted = found == mix.end() ? 0 : found->weight;
-    weights.push_back(named || form.weight == 0 ? wanted : form.weight);
+    weights.push_back(named || form->weight == 0 ? wanted : form->weight);
   }
   return weights;
 }
@@ -80,11 +72,26 @@ const std::string& NameInSlot(const std::string& name, uint32_t slot) {
   return entry->second;
 }
 
-// Parses `words`, a Redis command name and its arguments. REQUIRES: the command is valid.
-model::Command PublicCommand(std::vector<std::string> words) {
-  std::variant<model::Command, model::Reply> parsed = model::ParseCommand(std::move(words));
-  CHECK(std::holds_alternative<model::Command>(parsed));
-  return std::get<model::Command>(std::move(parsed));
+// Returns the command that reads the whole value of `key`.
+model::Command WholeRead(model::KeyType type, const std::string& key) {
+  static const std::array<Words, model::kKeyTypes> kReads = {
+      Words{"get"},          {"hgetall"},  {"table.scan"},
+      {"lrange", "0", "-1"}, {"smembers"}, {"zrange", "0", "-1", "withscores"},
+      {"xrange", "-", "+"}};
+  Words words = kReads[static_cast<size_t>(type)];
+  words.insert(words.begin() + 1, key);
+  return std::get<model::Command>(model::ParseCommand(std::move(words)));
+}
+
+// Returns true if a command line would reach the object of `at`, and would not block for long.
+bool SuitsHistory(const Words& words, const Occurrence& at) {
+  const std::variant<model::Command, model::Reply> parsed = model::ParseCommand(words);
+  const auto* const command = std::get_if<model::Command>(&parsed);
+  if (command == nullptr || command->WaitMs() == 0 || command->WaitMs() > kDrawnWaitMsMax)
+    return false;
+  return std::ranges::all_of(command->Keys(), [&at](std::string_view key) {
+    return key == at.key || key == at.other_key;
+  });
 }
 
 // Draws an index of `weights` with a probability proportional to its weight. REQUIRES: not all
@@ -123,8 +130,12 @@ CommandMaker::CommandMaker(const WorkloadSpec* spec) : spec_(spec) {
     zipf_sums_.push_back((zipf_sums_.empty() ? 0 : zipf_sums_.back()) + kZipfOne / i);
   }
   for (size_t type = 0; type < weights_.size(); ++type) {
-    weights_[type] = WeightsOf(spec_->mix, AllForms()[type]);
+    weights_[type] = WeightsOf(spec_->mix, static_cast<model::KeyType>(type));
   }
+  if (spec_->of_ten == TypesOfTen{}) return;
+  std::set<model::KeyType> types = TypesOfKeys();
+  types.insert({model::KeyType::kString, model::KeyType::kHash});
+  wrong_types_.assign(types.begin(), types.end());
 }
 
 uint32_t CommandMaker::DrawObject(RandomStream& random) const {
@@ -164,38 +175,69 @@ std::set<model::KeyType> CommandMaker::TypesOfKeys() const {
   return types;
 }
 
-model::Command CommandMaker::DrawOne(uint32_t object, const std::string& unique,
-                                     RandomStream& random) const {
+Occurrence CommandMaker::DrawOccurrence(uint32_t object, uint64_t unique,
+                                        RandomStream& random) const {
   const std::vector<Key>& keys = keys_[object];
   const size_t chosen = keys.size() == 1 ? 0 : random.Below(keys.size());
-  const auto type = static_cast<size_t>(DrawType(*spec_, keys[chosen].type, random));
-  const CommandForm& form = AllForms()[type].commands[DrawWeighted(weights_[type], random)];
-  // The other key is the next one of the same type, which may be the key itself.
+  model::KeyType type = keys[chosen].type;
+  // The other key is usually the next one of the same type, which may be the key itself.
   size_t other = (chosen + 1) % keys.size();
-  while (keys[other].type != keys[chosen].type) other = (other + 1) % keys.size();
-  const Occurrence at{keys[chosen].name, keys[other].name, unique, IsCounter(object), spec_->sizes};
-  Words words;
-  words.reserve(kUsualWords);
-  words.emplace_back(form.command);
-  if (!form.places_key) words.push_back(at.key);
-  if (form.add != nullptr) form.add(at, random, words);
-  return PublicCommand(std::move(words));
+  if (keys[other].type != type && !random.Chance(spec_->wrong_type)) {
+    while (keys[other].type != type) other = (other + 1) % keys.size();
+  }
+  if (!wrong_types_.empty() && random.Chance(spec_->wrong_type)) {
+    const model::KeyType drawn = wrong_types_[random.Below(wrong_types_.size() - 1)];
+    type = drawn == type ? wrong_types_.back() : drawn;
+  }
+  return {.key = keys[chosen].name,
+          .other_key = keys[other].name,
+          .unique = "v" + std::to_string(unique) + ";",
+          .counter = IsCounter(object),
+          .sizes = spec_->sizes,
+          .type = type};
+}
+
+const CommandForm& CommandMaker::DrawFromMix(model::KeyType type, RandomStream& random) const {
+  return *FormsFor(type)[DrawWeighted(weights_[static_cast<size_t>(type)], random)];
+}
+
+Words CommandMaker::DrawLine(const CommandForm& form, const Occurrence& at,
+                             RandomStream& random) const {
+  if (form.note == "prefix") {
+    const CommandForm& inner = DrawFromMix(at.type, random);
+    Words line = DrawLine(inner, at, random);
+    if (inner.name.starts_with("eval")) return line;  // A script cannot run another script.
+    const Words prefix = DrawCommand(form, at, random).words;
+    line.insert(line.begin(), prefix.begin(), prefix.end());
+    return line;
+  }
+  if (spec_->unusual_arguments.numerator > 0 && random.Chance(spec_->unusual_arguments)) {
+    Words line = DrawUnusual(form, at, random);
+    if (SuitsHistory(line, at)) return line;
+  }
+  return DrawCommand(form, at, random).words;
 }
 
 std::vector<model::Command> CommandMaker::Draw(uint32_t object, uint64_t unique,
                                                RandomStream& random) const {
   std::vector<model::Command> commands;
-  const std::string text = "v" + std::to_string(unique) + ";";
-  commands.push_back(DrawOne(object, text, random));
-  const bool two = IsTagged(*spec_, object) && random.Below(2) == 0;
-  if (two) commands.push_back(DrawOne(object, text, random));
+  const auto add = [&] {
+    const Occurrence at = DrawOccurrence(object, unique, random);
+    const CommandForm& form = DrawFromMix(at.type, random);
+    const bool repeats =
+        at.sizes.elements >= kLargeCollection && form.note == "grows" && random.Below(4) == 0;
+    for (uint64_t left = repeats ? 1 + random.Below(at.sizes.elements / 16) : 1; left > 0; --left)
+      commands.push_back(std::get<model::Command>(model::ParseCommand(DrawLine(form, at, random))));
+  };
+  add();
+  if (IsTagged(*spec_, object) && random.Below(2) == 0) add();
   return commands;
 }
 
 std::vector<model::Command> CommandMaker::MakeRead(uint32_t object) const {
   std::vector<model::Command> commands;
   for (const Key& key : keys_[object]) {
-    commands.push_back(PublicCommand(AllForms()[static_cast<size_t>(key.type)].read(key.name)));
+    commands.push_back(WholeRead(key.type, key.name));
   }
   return commands;
 }

@@ -45,15 +45,19 @@ class CommandMaker {
     model::KeyType type = model::KeyType::kString;
   };
 
-  model::Command DrawOne(uint32_t object, const std::string& unique, RandomStream& random) const;
+  Occurrence DrawOccurrence(uint32_t object, uint64_t unique, RandomStream& random) const;
+  const CommandForm& DrawFromMix(model::KeyType type, RandomStream& random) const;
+  Words DrawLine(const CommandForm& form, const Occurrence& at, RandomStream& random) const;
   std::vector<Key> KeysOf(uint32_t object, const std::string& name) const;
 
   const WorkloadSpec* const spec_;
   std::vector<std::vector<Key>> keys_;  // the keys of each object
+  // The types for which a command may be meant by mistake; empty if all keys are strings.
+  std::vector<model::KeyType> wrong_types_;
   // Element i is the sum of the Zipf weights of objects 0..i. Empty if objects are drawn uniformly.
   std::vector<uint64_t> zipf_sums_;
   // For each key type, the relative probability of each of its commands, in the order of
-  // AllForms().
+  // FormsFor.
   std::array<std::vector<uint32_t>, model::kKeyTypes> weights_;
 };
 

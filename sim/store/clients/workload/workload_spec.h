@@ -20,7 +20,7 @@ namespace paxosstore::sim {
 
 // A command and its relative probability among the commands for the same data type.
 struct CommandWeight {
-  // The name of a command form, such as "set" or "set/px" (NameOf in commands/forms.h).
+  // The name of a command form, such as "set" or "set/px" (commands/data.grammar).
   std::string command;
   uint32_t weight = 1;
   friend bool operator==(const CommandWeight&, const CommandWeight&) = default;
@@ -180,6 +180,8 @@ struct WorkloadSpec {
   // The chance that a command is meant for another data type than its key's. Such a command usually
   // fails with WRONGTYPE, but a SET changes the type of the key.
   Ratio wrong_type{1, 100};
+  // The chance that a command has boundary values or mistakes in its arguments.
+  Ratio unusual_arguments = {};
   // The commands to send, with their weights. If this list names any command for a data type, keys
   // of that type get only the named commands; other types use their default weights.
   std::vector<CommandWeight> mix = {};

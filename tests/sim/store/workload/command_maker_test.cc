@@ -13,6 +13,7 @@
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
 #include "sim/store/model/reference/reference.h"
+#include "tests/sim/store/workload/every_form.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -177,14 +178,8 @@ void ExpectTheReferenceModelAgrees(const Sizes& sizes, uint64_t requests) {
   spec.tagged_of_ten = 7;
   spec.of_ten = {0, 1, 2, 1, 1, 2, 1};
   spec.sizes = sizes;
-  std::set<std::string> named;
-  for (const TypeForms& forms : AllForms()) {
-    for (const CommandForm& form : forms.commands) {
-      const std::string name = NameOf(form);
-      if (!named.insert(name).second) continue;
-      spec.mix.push_back({name, std::max(form.weight, IsForAnyType(name) ? 1u : 4u)});
-    }
-  }
+  spec.unusual_arguments = {1, 4};
+  spec.mix = MixOfEveryForm();
   const CommandMaker maker(&spec);
   RandomStream random(61, nullptr);
   std::vector<model::WholeState> stores(spec.objects);
