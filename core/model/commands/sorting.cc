@@ -20,7 +20,7 @@ namespace paxosstore::model {
 namespace {
 
 struct SortOptions {
-  std::string_view by;
+  std::optional<std::string_view> by;
   std::vector<std::string_view> get;
   std::string_view store;
   bool stores = false;
@@ -30,7 +30,7 @@ struct SortOptions {
   int64_t count = -1;  // the LIMIT count; negative means all elements
 
   // A BY pattern without a star means that the elements are not sorted.
-  bool keeps_order() const { return !by.empty() && by.find('*') == std::string_view::npos; }
+  bool keeps_order() const { return by.has_value() && by->find('*') == std::string_view::npos; }
 };
 
 std::optional<Reply> ParseSort(const Command& command, SortOptions& options) {
@@ -147,7 +147,7 @@ std::optional<std::vector<Sortable>> Weigh(std::vector<std::string> elements,
   std::vector<Sortable> weighed;
   for (std::string& element : elements) {
     Sortable item{std::move(element), {}, {}};
-    item.text = options.by.empty() ? item.element : patterns.Find(options.by, item.element);
+    item.text = options.by.has_value() ? patterns.Find(*options.by, item.element) : item.element;
     if (!options.as_text && item.text.has_value() && !item.text->empty()) {
       const std::optional<Score> number = ParseScore(*item.text);
       if (!number.has_value()) return std::nullopt;
