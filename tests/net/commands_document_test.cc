@@ -47,7 +47,8 @@ These differences from Redis concern several commands:
 - **Malformed commands** are rejected before their keys are looked at, and some with another text, mostly those on streams.
 - **Trimming a stream with `~`** removes only full blocks of 100 entries. Redis also removes the last block if none of it is to be kept.
 - Inside `MULTI`, `BLMOVE` and `BRPOPLPUSH` on an empty list give RESP2 clients a null array instead of a null string.
-- `KEYS`, `SCAN`, `HSCAN`, `RANDOMKEY`, `DBSIZE` and `FLUSHALL` are not possible in `MULTI`.
+- **`MULTI`** queues the commands that name their keys, except `HSCAN`. Of the others it queues only scripts, `PING`, `ECHO`, `TIME`,
+  `PUBLISH`, `SPUBLISH`, `COMMAND`, `CONFIG`, `SLOWLOG`, `WAIT`, `UNWATCH`, `READONLY`, `READWRITE`, and `SELECT` of the same database.
 - **Scripts** can call all commands on the keys of their object, and `PUBLISH`, `SPUBLISH`, `TIME`, `PING` and `ECHO`. A blocking
   command returns at once. `KEYS` and `SCAN` list only the script's object, so their pattern must begin with its `{tag}` or its
   declared prefix, unless the object is a whole database. A call of `SCAN` or `HSCAN` in a script reads all names and returns up

@@ -13,6 +13,7 @@
 #include <set>
 
 #include "absl/strings/ascii.h"
+#include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
@@ -141,8 +142,11 @@ TEST_F(SentCommands, StockWorkloadsDrawAll) {
       of_data.insert(form);
   }
   for (const CommandForm& form : AllForms()) {
-    for (int i = 0; i < 300 && !of_data.contains(&form); ++i)
-      Note(DrawCommand(form, {.key = "k", .unusual = {1, 4}}, random).words);
+    for (int i = 0; i < 300 && !of_data.contains(&form); ++i) {
+      const std::string text = absl::StrJoin(DrawCommand(form, {}, random).words, " ");
+      for (const absl::string_view request : absl::StrSplit(text, " ; "))
+        Note(Words(absl::StrSplit(request, ' ')));
+    }
   }
   EXPECT_EQ(Missing(), "")
       << "add these to the grammar in sim/store/clients/workload/commands, or to kNotSent";

@@ -29,8 +29,9 @@ struct ServerSettings {
   std::string password;
   // If true, nodes with a password also have the users kReaderUser and kTenantUser.
   bool has_limited_users = false;
-  bool forward = true;  // If false, a node answers MOVED for keys that it does not hold.
-  bool fan_out = true;  // If false, a node refuses commands on several objects with CROSSSLOT.
+  bool is_upgraded = false;  // True if no node runs or plays an older version.
+  bool forward = true;       // If false, a node answers MOVED for keys that it does not hold.
+  bool fan_out = true;       // If false, a node refuses commands on several objects with CROSSSLOT.
   // The node's settings `resp { output_max pipeline_max in_flight_max clients_max idle_timeout
   // drain_max }`. Zero means that the configuration file leaves the default.
   uint64_t output_max = 0;

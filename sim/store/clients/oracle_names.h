@@ -8,8 +8,8 @@
 namespace paxosstore::sim::resp {
 
 ORACLE_PROMISE(kRepliesMatchName, "replies match their commands",
-               "Each command of a connection gets one reply, in the order of the commands and of "
-               "the shape that Redis gives it.");
+               "Each command of a connection gets one reply, in the order of the commands, and it "
+               "is the reply that the earlier commands call for.");
 ORACLE_PROMISE(
     kPlannedStopName, "a planned stop loses nothing",
     "Without faults, a stop by SIGTERM or a change of members makes no outcome unknown.");
@@ -21,6 +21,8 @@ ORACLE_PROMISE(
 ORACLE_PROMISE(kLoginFirstName, "nothing runs before a login",
                "If the node has a password, it executes no command of a client that has not logged "
                "in. In protected mode, it executes no command from another machine.");
+ORACLE_PROMISE(kUserLimitsName, "users stay within their rights",
+               "A user can do what its role and its key prefixes allow, and nothing else.");
 ORACLE_PROMISE(kCutOffNodeName, "a cut-off node sends clients away",
                "A node without a majority ends blocked commands, and does not claim all slots.");
 inline constexpr char kClientsProgressName[] = "progress after healing";

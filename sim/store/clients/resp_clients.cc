@@ -52,7 +52,7 @@ void DrawRespUse(RandomStream& random, WorkloadSpec* workload) {
   use.subscriber_counts = use.shard_channels = {1, 3};
   use.scripts = draw(3, 16);
   use.routes = draw(2, 16);
-  use.server_commands = draw(2, 8);
+  use.server_commands = draw(1, 16);
   use.logins = draw(2, 32);
   use.garbage = draw(3, 32);
   use.slow_readers = draw(6, 64);

@@ -49,6 +49,7 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
       replicas_(std::make_unique<NodeReplicas>(this, world_)) {
   hash_.CoverContents();
   options_.server.has_limited_users = true;
+  options_.server.is_upgraded = world_.old_data_format == 0;
   for (uint32_t i = 1; i <= world_.nodes; ++i) AddStation(AddNode(), "n" + std::to_string(i));
   for (const NodeId node : nodes()) {
     for (const NodeId other : nodes()) {

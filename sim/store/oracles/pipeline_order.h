@@ -1,6 +1,6 @@
 // Oracle "pipelines keep their order": the requests of one connection for one object take effect in
 // the order in which they were sent. A request whose outcome is unknown may take effect later.
-// RESP replies have no versions, so RESP clients check the order with a counter (FindWrongCount).
+// RESP replies have no versions, so with whole nodes the model of a connection checks the order.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PIPELINE_ORDER_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PIPELINE_ORDER_H_
 

@@ -40,11 +40,13 @@ void PopJob(RespClient& client, NodeId node) {
                   absl::StrCat("without any fault, node ", node.value(),
                                " has closed a connection with a pop in progress"));
   }
-  if (pop.fate == Fate::kUnknown) shared.jobs.AddUnknownPop();
+  if (client.tally(kJobsAreKeptName)
+          .ExemptIf(pop.fate == Fate::kUnknown, "the outcome of the pop is unknown"))
+    shared.jobs.AddUnknownPop();
   if (pop.ok() && !pop.reply.items.empty()) {
     const model::Reply& job = pop.reply.items[1];
-    shared.Report(kJobsAreKeptName,
-                  shared.jobs.Deliver(job.items.empty() ? job.text : job.items[0].text));
+    client.Check(kJobsAreKeptName,
+                 shared.jobs.Deliver(job.items.empty() ? job.text : job.items[0].text));
   }
 }
 
@@ -86,6 +88,7 @@ void RunBlock(RespClient& client, NodeId node) {
     const bool is_cut_off =
         IsError(answers[0].reply, "CLUSTERDOWN not done: this node cannot reach");
     cut_off_probes = is_cut_off ? cut_off_probes + 1 : 0;
+    if (cut_off_probes == 1) client.tally(kCutOffNodeName).Judged();
     if (cut_off_probes > kCutOffProbesMax) {
       client.Report(
           kCutOffNodeName,

@@ -23,10 +23,6 @@ constexpr size_t kInlineBytesMax = 4 << 10;
 
 std::string Shown(const std::string& text) { return absl::CEscape(text.substr(0, kShownBytesMax)); }
 
-std::string Shown(const Query& query) {
-  return Shown(query.raw.empty() ? absl::StrJoin(query.words, " ") : query.raw);
-}
-
 std::string InlineWord(const std::string& word) {
   if (!word.empty() && std::ranges::all_of(word, absl::ascii_isalnum)) return word;
   std::string quoted = "\"";
@@ -57,12 +53,17 @@ Words GreetingWords(Greeting greeting, const std::string& password) {
 
 }  // namespace
 
+std::string Shown(const Query& query) {
+  return Shown(query.raw.empty() ? absl::StrJoin(query.words, " ") : query.raw);
+}
+
 bool IsPlannedOnlySince(const ClusterFacts& cluster, Instant since) {
   const Duration drain_max = cluster.settings().drain_max;
   if (drain_max != Duration() && drain_max < Seconds(2)) return false;
+  if (!cluster.FaultFreeSince(since) || cluster.QuietSince(since)) return false;
   const auto members = std::ranges::count_if(
       cluster.Nodes(), [&](NodeId node) { return cluster.IsSettledMember(node); });
-  return members >= 3 && cluster.FaultFreeSince(since) && !cluster.QuietSince(since);
+  return members >= 3;
 }
 
 Connection::Connection(RespClient* client, NodeId node, Greeting greeting)
@@ -183,10 +184,17 @@ void Connection::Write() {
     open.written += *taken;
   }
   if (open.manner.hangup == Hangup::kNone) return;
-  open.write_timer = loop().After(open.manner.gap, [this] { HangUp(); });
+  open.write_timer = loop().After(open.manner.gap, [this] { HangUp(open_->manner.hangup); });
 }
 
-void Connection::HangUp() {
+void Connection::Finish() {
+  if (is_waiting()) Complete();
+  client_->Await([this] { return !busy(); });
+}
+
+void Connection::HangUp(Hangup how) {
+  if (!is_waiting() || stream_ == nullptr) return Close();
+  open_->manner.hangup = how;
   if (open_->manner.hangup == Hangup::kHalfClose) {
     Trace("the client closes its sending side");
     open_->is_half_closed = true;
@@ -211,7 +219,9 @@ void Connection::Parse() {
   std::string_view rest = unparsed_;
   while (!closed()) {
     model::Reply reply;
+    const char* const begin = rest.data();
     const net::ParseStatus status = parser_.Next(rest, reply);
+    if (on_frame_ && state_ == State::kReady) frame_.append(begin, rest.data());
     if (status == net::ParseStatus::kNeedMore) break;
     if (status == net::ParseStatus::kError) {
       shared_->Report(kRepliesMatchName, absl::StrCat("node ", node_.value(),
@@ -223,12 +233,23 @@ void Connection::Parse() {
       if (IsError(reply, "")) return Close();
       state_ = State::kReady;
       Write();
+    } else if (on_frame_) {
+      if (is_waiting()) CheckOutcome(reply);
+      on_frame_(std::exchange(frame_, {}));
     } else if (!on_push_ || !on_push_(reply)) {
       Take(std::move(reply));
     }
   }
   unparsed_.erase(0, unparsed_.size() - rest.size());
   Read();
+}
+
+void Connection::CheckOutcome(const model::Reply& reply) const {
+  if (!IsPolite(open_->manner) || !IsPlannedOnlySince(shared_->cluster(), open_->began)) return;
+  client_->tally(kPlannedStopName).Judged();
+  // A command on several objects is not atomic, so any refusal may hit only some of its parts.
+  if (FateOf(reply) == Fate::kUnknown && !IsError(reply, "UNKNOWN done in part"))
+    shared_->Report(kPlannedStopName, "without any fault, a command was answered " + reply.text);
 }
 
 void Connection::Take(model::Reply reply) {
@@ -247,14 +268,8 @@ void Connection::Take(model::Reply reply) {
   if (is_checked && !HasShape(reply, query.shape)) {
     return reject(open.manner.oracle, " to " + Shown(query) + "; expected " + Shown(query.shape));
   }
-  // A command on several objects is not atomic, so any refusal may hit only some of its parts.
-  if (fate == Fate::kUnknown && !IsError(reply, "UNKNOWN done in part") && IsPolite(open.manner) &&
-      IsPlannedOnlySince(shared_->cluster(), open.began)) {
-    shared_->Report(kPlannedStopName, "without any fault, a command was answered " + reply.text);
-  }
+  CheckOutcome(reply);
   open.answers.push_back({fate, std::move(reply)});
-  // Raw bytes may hold several commands, each of which a node that stops would refuse.
-  if (fate != Fate::kOk && !query.raw.empty()) return Close();
   if (open.answers.size() < open.queries.size()) return;
   // After a failure the connection may be left in a transaction, or with watched keys.
   const bool is_spoiled = open.manner.is_dependent && open.has_failure;

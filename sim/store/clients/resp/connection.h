@@ -56,6 +56,9 @@ inline bool IsPolite(const Manner& manner) {
 // executed, the history or a ledger shows it.
 bool IsPlannedOnlySince(const ClusterFacts& cluster, Instant since);
 
+// Returns the beginning of `query` as printable text.
+std::string Shown(const Query& query);
+
 // What a connection sends before its first exchange. kResp2 and kResp3 log in if that is needed.
 enum class Greeting : uint8_t { kNone, kResp2, kResp3 };
 
@@ -85,6 +88,13 @@ class Connection {
   // client.
   void Start(Queries queries, Manner manner, AnswersFn done = nullptr);
   void OnPush(PushFn on_push) { on_push_ = std::move(on_push); }
+  // Passes the bytes of each reply after the greeting to `on_frame`, which must not destroy the
+  // connection. An exchange then lasts until Finish, or until the connection ends.
+  void OnFrame(std::function<void(std::string_view)> on_frame) { on_frame_ = std::move(on_frame); }
+  // Ends the open exchange, and blocks until !busy().
+  void Finish();
+  // Hangs up now, if an exchange is open.
+  void HangUp(Hangup how);
   // Closes the connection, and ends the open exchange.
   void Close() { End("the client closes the connection", /*by_node=*/false); }
 
@@ -117,9 +127,9 @@ class Connection {
   void OnConnected(absl::StatusOr<std::unique_ptr<Stream>> stream);
   void Greet();
   void Write();
-  void HangUp();
   void Read();
   void Parse();
+  void CheckOutcome(const model::Reply& reply) const;
   void Take(model::Reply reply);
   void End(const std::string& why, bool by_node);
   void Complete();
@@ -139,6 +149,8 @@ class Connection {
   std::unique_ptr<Open> open_;
   Answers answers_;  // the answers of the last exchange that has ended
   PushFn on_push_;
+  std::function<void(std::string_view)> on_frame_;
+  std::string frame_;  // the parsed part of the next reply, if `on_frame_` is set
 };
 
 }  // namespace paxosstore::sim::resp

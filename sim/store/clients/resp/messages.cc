@@ -58,14 +58,20 @@ struct Broadcast {
 
     // A node that stops delivers only to the peers that it reaches, which a peer that has just
     // started may not be.
-    const bool expects_all = has_waited && was_connected && were_members && AreMembers() &&
-                             shared.cluster().FaultFreeSince(began) &&
-                             (was_quiet || !publisher.closed());
+    auto& tally = client.tally(kMessagesArriveName);
+    const bool expects_all =
+        !tally.ExemptIf(!was_connected, "the subscriber was disconnected") &&
+        !tally.ExemptIf(!were_members || !AreMembers(), "a node is not a member") &&
+        !tally.ExemptIf(!shared.cluster().FaultFreeSince(began),
+                        "a fault may cost the first or last messages") &&
+        tally.JudgedUnless(!was_quiet && publisher.closed(), "the publisher's node has stopped") &&
+        has_waited;
     if (const auto wrong = FindWrongDelivery(published, received, expects_all)) {
       shared.Report(kMessagesArriveName,
                     absl::StrCat("on ", channel, " from node ", publisher.node().value(),
                                  " to node ", subscriber.node().value(), ", ", *wrong));
     }
+    if (read.has_value() && written > 0) client.tally(kPublishWaitsName).Judged();
     if (read.has_value() && *read < written) {
       shared.Report(
           kPublishWaitsName,

@@ -1,12 +1,10 @@
-// The operations on keys that only one client writes: deep pipelines on a counter, commands that a
-// node splits because their keys belong to several objects, scans, and the reads at the end of a
-// run.
+// The operations on keys that only one client writes: commands that a node splits because their
+// keys belong to several objects, scans, and the reads at the end of a run.
 #include <algorithm>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "sim/store/clients/resp/resp_client.h"
-#include "sim/store/oracles/pipeline_order.h"
 
 namespace paxosstore::sim::resp {
 namespace {
@@ -51,6 +49,7 @@ void CheckCount(const SharedState& shared, const Words& names, int64_t count, ui
 // Judges `reply`, the value of the ledger's key `name` in a read that began at the moment `since`.
 void CheckValue(SharedState& shared, const std::string& name, const model::Reply& reply,
                 uint64_t since) {
+  shared.judge.tally(kWritesAreReadName).Judged();
   if (shared.keys.MayHold(name, reply.text, since)) return;
   const bool was_refused = shared.keys.WasRefused(name, reply.text);
   shared.Report(was_refused ? kNotDoneIsTrueName : kWritesAreReadName,
@@ -94,30 +93,6 @@ void ReadLedgers(RespClient& client, bool reads_jobs) {
 
 }  // namespace
 
-void RunCount(RespClient& client, NodeId node) {
-  RandomStream random = client.Details();
-  const std::string key = absl::StrCat("resp:count:", client.number());
-  const uint64_t length_max = uint64_t{4} << random.Below(5);
-  Queries queries;
-  for (uint64_t i = 2 + random.Below(length_max); i > 0; --i) {
-    queries.push_back(random.Below(3) == 1 ? Query{{"GET", key}, "$|_"}
-                                           : Query{{"INCR", key}, ":"});
-  }
-  const Answers answers = client.Ask(node, queries);
-  client.Report(kPipelineOrderName, FindWrongCount(answers));
-  int64_t& increments = client.memory().increments;
-  int64_t count = 0;
-  for (size_t i = 0; i < answers.size(); ++i) {
-    if (queries[i].words[0] == "INCR" && answers[i].fate != Fate::kNotDone) ++increments;
-    count = std::max(count, answers[i].reply.integer);
-  }
-  if (count > increments) {
-    client.Report(kNotDoneIsTrueName,
-                  absl::StrCat("INCR returned ", count, ", although only ", increments,
-                               " increments of that key can have taken effect"));
-  }
-}
-
 void RunSplit(RespClient& client, NodeId node) {
   SharedState& shared = client.shared();
   const Words names = DrawNames(client);
@@ -144,6 +119,7 @@ void RunSplit(RespClient& client, NodeId node) {
     shared.fields.EndWrite(names[i], answers[0].fate);
     shared.keys.EndWrite(names[i], answers[is_separate ? 1 + i : 1].fate);
   }
+  if (answers.back().fate == Fate::kNotDone) client.tally(kNotDoneIsTrueName).Judged();
   ReadBack(client, names);
 }
 

@@ -1,5 +1,7 @@
 #include "sim/store/clients/resp/replies.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -25,6 +27,16 @@ constexpr std::string_view kRefusals[] = {"OVERLOADED ",
                                           "UNKNOWN not done by this attempt",
                                           "ERR max number of clients"};
 
+std::string Flattened(const model::Reply& reply) {
+  if (reply.kind == ReplyKind::kInteger) return std::to_string(reply.integer);
+  std::string text = reply.kind == ReplyKind::kNull ? "nil" : reply.text;
+  for (const model::Reply& item : reply.items) {
+    const std::string part = Flattened(item);
+    text += (text.empty() || part.empty() ? "" : " ") + part;
+  }
+  return text;
+}
+
 bool FitsAlternative(const model::Reply& reply, char type, std::string_view detail) {
   const auto is = [detail](std::string_view text) { return detail.empty() || detail == text; };
   switch (type) {
@@ -39,8 +51,10 @@ bool FitsAlternative(const model::Reply& reply, char type, std::string_view deta
     case '*':
       return (reply.kind == ReplyKind::kArray || reply.kind == ReplyKind::kMap) &&
              is(std::to_string(reply.items.size()));
+    case '~':
+      return FitsPattern(Flattened(reply), std::string(detail));
     default:
-      return reply.kind == ReplyKind::kNull;
+      return reply.kind == ReplyKind::kNull || reply.kind == ReplyKind::kNullArray;
   }
 }
 
@@ -55,6 +69,10 @@ Fate FateOf(const model::Reply& reply) {
     if (IsError(reply, refusal)) return Fate::kNotDone;
   }
   return IsError(reply, "UNKNOWN ") ? Fate::kUnknown : Fate::kOk;
+}
+
+bool FitsPattern(const std::string& text, const std::string& pattern) {
+  return fnmatch(pattern.c_str(), text.c_str(), 0) == 0;
 }
 
 bool HasShape(const model::Reply& reply, std::string_view shape) {
@@ -85,23 +103,6 @@ model::Reply AsResp3(std::string_view command, model::Reply reply) {
     flat.insert(flat.end(), pair.items.begin(), pair.items.end());
   }
   return model::Reply::Map(std::move(flat));
-}
-
-std::optional<std::string> FindWrongCount(const Answers& answers) {
-  int64_t before = 0;
-  for (size_t i = 0; i < answers.size(); ++i) {
-    if (!answers[i].ok()) continue;
-    const model::Reply& reply = answers[i].reply;
-    const bool increments = reply.kind == model::Reply::Kind::kInteger;
-    int64_t count = reply.integer;
-    if (!increments && !absl::SimpleAtoi(reply.text, &count)) count = 0;
-    if (count < before + (increments ? 1 : 0)) {
-      return absl::StrCat("command ", i + 1, " of a pipeline of INCR and GET on one key returned ",
-                          ToString(reply), ", after an earlier one had returned ", before);
-    }
-    before = count;
-  }
-  return std::nullopt;
 }
 
 std::optional<std::string> FindWrongDelivery(const std::vector<Fate>& published,

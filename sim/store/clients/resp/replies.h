@@ -41,8 +41,12 @@ bool IsError(const model::Reply& reply, std::string_view prefix);
 // Returns true if `shape` is empty, or `reply` fits one of its alternatives, which "|" separates.
 // An alternative is one of "+TEXT" (a simple string), "$TEXT" (a bulk string), ":NUMBER", "-PREFIX"
 // (an error), "*LENGTH" (an array or a map, whose keys count too) and "_" (null). Without the part
-// in capitals it fits any reply of its type.
+// in capitals it fits any reply of its type. "~PATTERN" fits if the reply's strings, numbers and
+// nulls ("nil"), joined by spaces, fit the pattern.
 bool HasShape(const model::Reply& reply, std::string_view shape);
+
+// Returns true if `text` matches the shell pattern `pattern`. Neither may contain a zero byte.
+bool FitsPattern(const std::string& text, const std::string& pattern);
 
 // Converts a RESP2 reply to the lower-case `command` into the form that RESP3 gives it, which is
 // the form that a history needs. Covers the commands of sim/store/clients/workload/commands.
@@ -50,10 +54,6 @@ model::Reply AsResp3(std::string_view command, model::Reply reply);
 
 // --- The oracles that need only the replies to one operation. Each describes a violation, or
 // returns nullopt if there is none. ---
-
-// Checks the answers to a pipeline of INCR and GET on one counter that nobody resets. Each must
-// show the effects of the commands before it, and none of a command after it.
-std::optional<std::string> FindWrongCount(const Answers& answers);
 
 // Checks `received`, the numbers of one publisher's messages in the order in which a subscriber
 // got them. `published[i]` is the outcome of the PUBLISH of message i. Unless `expects_all`,

@@ -37,7 +37,10 @@ struct QueryCall : Call {
 
   void Send() override {
     node = client.Eligible(node);
-    if (shared.answers_expected && !expected_since.has_value()) expected_since = client.now();
+    if (shared.answers_expected && !expected_since.has_value()) {
+      expected_since = client.now();
+      client.tally(kClientsProgressName).Judged();
+    }
     Manner manner = may_misbehave ? client.AnyManner() : client.GoodManner();
     // Each attempt of these commands lists all keys anew, which takes seconds with tiny pages. So
     // the second attempt gets all the time that is left.

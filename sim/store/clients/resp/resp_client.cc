@@ -49,7 +49,7 @@ constexpr OperationRow kOperationRows[] = {
     {OperationKind::kBlock, &RespUse::blocks, RunBlock},
     {OperationKind::kRoute, &RespUse::routes, RunRoute},
     {OperationKind::kScripts, &RespUse::scripts, RunScripts},
-    {OperationKind::kServerCommands, &RespUse::server_commands, RunServerCommands},
+    {OperationKind::kServerCommands, &RespUse::server_commands, RunConversation},
     {OperationKind::kList, nullptr, RunScan},
     {OperationKind::kCount, &RespUse::counts, RunCount},
     {OperationKind::kPublish, &RespUse::messages, RunPublish},
@@ -63,6 +63,12 @@ OperationKind DrawKind(const WorkloadSpec& spec, RandomStream& random) {
   }
   if (random.Chance(spec.use.transactions)) return OperationKind::kExec;
   return random.Chance(spec.use.pipelines) ? OperationKind::kPipelined : OperationKind::kPlain;
+}
+
+// Only a quiet cluster owes a conversation all its replies, so a few take place after the faults.
+OperationKind DrawCalmKind(const WorkloadSpec& spec, RandomStream& random) {
+  const bool converses = spec.resp.server_commands.numerator > 0 && random.Below(32) == 1;
+  return converses ? OperationKind::kServerCommands : OperationKind::kPlain;
 }
 
 // A client that has asked for CLUSTER SLOTS sends a request to the first node of its key's slot.
@@ -100,7 +106,7 @@ RespClient::Plan RespClient::DrawPlan(uint64_t first) {
   Plan plan(1);
   RandomStream random = draws().At(purposes::kCommand, first, 0);
   const OperationKind kind =
-      shared.answers_expected ? OperationKind::kPlain : DrawKind(shared.spec, random);
+      shared.answers_expected ? DrawCalmKind(shared.spec, random) : DrawKind(shared.spec, random);
   if (HasCommands(kind))
     plan[0] = DrawOnObject(*this, shared.commands.DrawObject(random), first, random);
   if (kind == OperationKind::kExec) {

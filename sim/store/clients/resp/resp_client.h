@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,13 +44,15 @@ struct SharedState : ClientGroup {
   KeyLedger keys, fields;
   JobLedger jobs;
   uint32_t bursts = 0;  // the number of bursts of messages so far
+  // The databases that a conversation may take. The operator uses 3 and 9.
+  std::vector<int> empty_databases = {2, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 1};
 };
 
 // What a client remembers from one operation to the next.
 struct ClientMemory {
   int64_t token = 0;  // the last reply to CLIENT TOKEN
-  // The number of increments of the client's counter that may have taken effect.
-  int64_t increments = 0;
+  // The nodes at which a SCRIPT FLUSH or CONFIG SET of the client may still arrive.
+  std::set<NodeId> unsettled_nodes;
   NodeId last_good;
   // The node that comes first for each range of slots in CLUSTER SLOTS, by the range's last slot.
   std::map<int64_t, NodeId> routes;
@@ -97,6 +100,12 @@ class RespClient final : public StoreClient {
   void Report(const char* oracle, const std::optional<std::string>& violation) const {
     shared_->Report(oracle, violation);
   }
+  // Like Report, but also counts one judged case.
+  void Check(const char* oracle, const std::optional<std::string>& violation) const {
+    tally(oracle).Judged();
+    Report(oracle, violation);
+  }
+  paxsim::Tally& tally(const char* oracle) const { return shared_->judge.tally(oracle); }
   Instant now() const override { return shared_->now(); }
   TimerId After(Duration delay, Work work) override;
   void Cancel(TimerId timer) override { shared_->context.loop->Cancel(timer); }
@@ -140,7 +149,11 @@ Answer AskWithRetries(RespClient& client, NodeId node, Query query);
 // `node`, and returns within bounded time. Callbacks of its own connections may refer to its local
 // variables. ---
 
-void RunCount(RespClient& client, NodeId node);             // own_keys.cc
+void RunConversation(RespClient& client, NodeId node);      // conversation.cc
+void RunCount(RespClient& client, NodeId node);             // conversation.cc
+void RunLogin(RespClient& client, NodeId node);             // conversation.cc
+void RunGarbage(RespClient& client, NodeId node);           // conversation.cc
+void RunFlood(RespClient& client, NodeId node);             // floods.cc
 void RunSplit(RespClient& client, NodeId node);             // own_keys.cc
 void RunScan(RespClient& client, NodeId node);              // own_keys.cc
 void RunJob(RespClient& client, NodeId node);               // blocking.cc
@@ -148,12 +161,9 @@ void RunBlock(RespClient& client, NodeId node);             // blocking.cc
 void RunPublish(RespClient& client, NodeId node);           // messages.cc
 void RunScriptMessages(RespClient& client, NodeId node);    // messages.cc
 void RunSubscriberCounts(RespClient& client, NodeId node);  // subscriber_counts.cc
-void RunScripts(RespClient& client, NodeId node);           // server_commands.cc
-void RunRoute(RespClient& client, NodeId node);             // server_commands.cc
-void RunServerCommands(RespClient& client, NodeId node);    // server_commands.cc
-void RunLogin(RespClient& client, NodeId node);             // logins.cc
-void RunGarbage(RespClient& client, NodeId node);           // misbehaviour.cc
-void RunSlowReader(RespClient& client, NodeId node);        // misbehaviour.cc
+void RunScripts(RespClient& client, NodeId node);           // node_questions.cc
+void RunRoute(RespClient& client, NodeId node);             // node_questions.cc
+void RunSlowReader(RespClient& client, NodeId node);        // slow_readers.cc
 // Reads all objects of the history, the keys of the ledger and the job queue (own_keys.cc).
 void RunFinalReads(RespClient& client);
 // Sends FLUSHALL, and checks that the keys of the ledger are gone (own_keys.cc).

@@ -53,6 +53,8 @@ class CountCheck {
         if (connection.node() != node_ && !MustKnow(connection.node())) continue;
         if (!connection.Ask({{"PING"}, "+PONG|*2"}).ok()) connection.Close();
       }
+      client_.tally(kSubscribersCountedName)
+          .JudgedUnless(!MustKnow(node_), "the nodes are not healthy");
       Compare(counts);
       CheckLocalDelivery();
     }

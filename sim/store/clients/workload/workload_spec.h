@@ -59,16 +59,16 @@ enum class OperationKind : uint8_t {
 
   // Only the RESP clients of whole nodes (sim/store/clients) have the next kinds. These have
   // no commands, use keys of their own, and draw their details by the operation's number.
-  kCount,           // a deep pipeline of INCR and GET on one key
+  kCount,           // a conversation with deep pipelines of INCR and GET on one key
   kSplit,           // an MSET or DEL on several objects, followed by MGET and EXISTS
   kJob,             // a push to a job queue, or a blocking pop from it
   kBlock,           // a blocking command without a timeout, which CLIENT UNBLOCK ends
   kPublish,         // a subscription at one node, and messages to it from any node
   kScripts,         // scripts that return the time and random numbers
   kRoute,           // a CLUSTER SLOTS, by which the client may route later requests
-  kServerCommands,  // some of the commands that are not about keys
-  kLogin,           // commands before and after AUTH
-  kGarbage,         // bytes that are not valid RESP
+  kServerCommands,  // a random conversation (resp/conversation.cc)
+  kLogin,           // a conversation with logins, or a flood of connections
+  kGarbage,         // a conversation that ends with bytes that are not valid RESP
   kSlowReader,      // requests for large replies that the client does not read
 
   // One call of the function `step` of WorkloadSpec::lua, at either level. It has no commands, and

@@ -74,14 +74,6 @@ TEST(JobLedger, JobsAreNeitherLostNorRepeated) {
   EXPECT_FALSE(jobs.Close({}));
 }
 
-TEST(ReplyChecks, CountsAscend) {
-  const Answer incr = {Fate::kOk, Reply::Integer(2)};
-  const Answer get = {Fate::kOk, Reply::Bulk("2")};
-  EXPECT_FALSE(FindWrongCount({incr, {Fate::kUnknown}, get}));
-  EXPECT_TRUE(FindWrongCount({get, incr}));
-  EXPECT_TRUE(FindWrongCount({incr, {Fate::kOk, Reply::Null()}}));
-}
-
 TEST(ReplyChecks, MessagesArriveOnceAndInOrder) {
   const std::vector<Fate> published = {Fate::kOk, Fate::kOk, Fate::kOk, Fate::kNotDone};
   EXPECT_FALSE(FindWrongDelivery(published, {0, 1, 2}, true));

@@ -127,14 +127,14 @@ struct FakeFacts : ClusterFacts {
   const ServerSettings& settings() const override { return server; }
   bool IsSettledMember(NodeId) const override { return true; }
   bool FaultFreeSince(Instant) const override { return is_fault_free; }
-  bool QuietSince(Instant) const override { return false; }
+  bool QuietSince(Instant) const override { return is_quiet; }
   std::optional<Duration> ClockErrorMax() const override { return std::nullopt; }
   WallTime WallAt(Instant time) const override { return {time.ns / 1'000'000}; }
 
   const FakeLoop* loop;
   std::vector<NodeId> nodes = {NodeId(1), NodeId(2), NodeId(3)};
   ServerSettings server;
-  bool is_fault_free = true;
+  bool is_fault_free = true, is_quiet = false;
 };
 
 }  // namespace paxosstore::sim::resp

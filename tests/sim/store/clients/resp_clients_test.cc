@@ -128,11 +128,13 @@ TEST(RespClients, FindLostJobs) {
   EXPECT_EQ(run.Go(), kJobsAreKeptName);
 }
 
-TEST(RespClients, FindACommandBeforeTheLogin) {
-  ClientsRun run(Answering({}));
-  run.facts.server.password = "secret";
-  run.spec.resp.logins = kEveryTime;
-  EXPECT_EQ(run.Go(), kLoginFirstName);
+TEST(RespClients, FindSilenceInAConversationOnlyInAQuietCluster) {
+  for (const bool is_quiet : {false, true}) {
+    ClientsRun run([](const Words&) { return ""; });
+    run.facts.is_quiet = is_quiet;
+    run.spec.resp.counts = kEveryTime;
+    EXPECT_EQ(run.Go(), is_quiet ? kRepliesMatchName : "");
+  }
 }
 
 // Returns a node whose counter is 5 for the publisher and 4 for the subscriber. If `delivers`, a

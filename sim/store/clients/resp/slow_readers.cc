@@ -1,4 +1,4 @@
-// The operations of clients that send invalid bytes, or do not read their replies.
+// The operations of clients that do not read their replies.
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -25,7 +25,7 @@ void CheckOutput(RespClient& client, const Connection& slow, Queries before,
   before.push_back({{"CLIENT", "LIST"}, "$"});
   const Answers answers = client.Own(slow.node()).ExchangeDuring(slow, std::move(before));
   if (answers.empty()) return;
-  client.Report(kBoundedMemoryName, FindExcessOutput(answers.back().reply.text, name, bytes_max));
+  client.Check(kBoundedMemoryName, FindExcessOutput(answers.back().reply.text, name, bytes_max));
 }
 
 // Asks for 4 MiB of replies and reads none for a while. The node has to pause the connection.
@@ -56,33 +56,6 @@ void StallMessages(RespClient& client, Connection& slow, const std::string& name
 }
 
 }  // namespace
-
-void RunGarbage(RespClient& client, NodeId node) {
-  RandomStream random = client.Details();
-  const std::string invalid[] = {"*x\r\n",
-                                 "*99999999999\r\n",
-                                 "*1\r\n:1\r\n",
-                                 "*1\r\n$-5\r\n",
-                                 "*2\r\n$4\r\nECHO\r\n$99999999999\r\n",
-                                 "ECHO \"open\r\n",
-                                 "ECHO 'a'b\r\n",
-                                 "*1\r\n$x\r\n"};
-  const std::string endless[] = {"", "*", "*1\r\n$"};
-  Query query = {{}, "-ERR Protocol error", invalid[random.Below(std::size(invalid))]};
-  const uint64_t form = random.Below(16);
-  if (form == 1) query.raw = endless[random.Below(std::size(endless))] + std::string(70'000, '1');
-  // A node closes the connection of a web browser without a reply, so no reply fits this shape.
-  if (form == 2) query = {{}, "+no reply", "POST / HTTP/1.1\r\nHost: node\r\n\r\nPING\r\n"};
-  if (form == 3) {
-    query = {{}, "-", "?"};
-    for (uint64_t i = random.Below(100); i > 0; --i)
-      query.raw += static_cast<char>(11 + random.Below(245));
-    query.raw += "\r\n";
-  }
-  Connection& connection =
-      random.Below(2) == 0 ? client.Own(node) : client.Own(node, Greeting::kNone);
-  connection.Exchange({{{"PING"}, "+PONG|-NOAUTH"}, query}, client.AnyManner());
-}
 
 void RunSlowReader(RespClient& client, NodeId node) {
   const std::string name = "resp:slow:" + client.Unique();
