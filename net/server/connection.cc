@@ -315,8 +315,10 @@ void Connection::TurnAway() {
 void Connection::RunServer(const ServerCommand& command, const std::vector<std::string>& argv) {
   session_.last_command_name = command.name;
   if (argv.size() > 1 && !command.subcommands.empty()) session_.last_command_name += "|" + argv[1];
-  if (!ArityFits(command.arity, argv.size()))
+  if (!ArityFits(command.arity, argv.size())) {
+    session_.transaction.broken |= session_.transaction.open;
     return Reject(command.name, model::WrongArityError(command.name));
+  }
   counts_ = &core_->command_stats.Of(command);
   ++counts_->calls;
   loads_ = LoadsStore(command);

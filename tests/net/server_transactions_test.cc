@@ -23,6 +23,8 @@ TEST_F(ServerTest, NothingOfABrokenTransactionIsDone) {
                    "+OK\r\n+QUEUED\r\n-ERR wrong number of arguments for 'set' command\r\n"
                    "+QUEUED\r\n" +
                        aborted + "$-1\r\n"));
+  EXPECT_TRUE(Says(*wire, "MULTI\r\nDISCARD now\r\nEXEC\r\n",
+                   "+OK\r\n-ERR wrong number of arguments for 'discard' command\r\n" + aborted));
   EXPECT_TRUE(Says(*wire, "MULTI\r\nFLUSHALL\r\nEXEC\r\n",
                    "+OK\r\n-ERR 'flushall' is not possible inside MULTI\r\n" + aborted));
   EXPECT_TRUE(
