@@ -242,10 +242,8 @@ void BindPhases(const Io& io, sim::Scenario* scenario) {
   if (Io::kReads || scenario->event_budget > 0)
     io.Number("event_budget", 0, 1'000'000'000, &scenario->event_budget);
   if (Io::kReads || scenario->failover) io.Flag("failover", &scenario->failover);
-  io.Check(
-      !scenario->failover || sim::SuitsFailoverPhase(scenario->world), "failover",
-      "needs three or more nodes without `initial_members`, a `latency` of at most 2ms, and no "
-      "jitter of links and disks");
+  io.Check(!scenario->failover || sim::SuitsFailoverPhase(scenario->world), "failover",
+           "needs three or more nodes in one region");
   if (Io::kReads || scenario->idle) io.Flag("idle", &scenario->idle);
   io.Sub("repair", scenario->repair.damage != sim::RepairSpec::Damage::kNone,
          [&](const Io& sub) { BindRepairPhase(sub, scenario); });

@@ -156,7 +156,8 @@ std::optional<Duration> CancelledWait::IsolationBound() const {
 void CancelledWait::OnReply(const Result& result) {
   World& world = client_->world();
   world.queue().Cancel(tick_);
-  if (target_.is_pipelined) return;
+  paxsim::Tally& tally = world.judge().tally(kWaitersWakeName);
+  if (tally.ExemptIf(target_.is_pipelined, "the waiter may be behind another one")) return;
   const Operation& waiter = world.history().at(target_.handle);
   const auto fail = [&](const std::string& what) {
     world.judge().Fail(kWaitersWakeName,
@@ -174,16 +175,19 @@ void CancelledWait::OnReply(const Result& result) {
     fail("has refused a waiter because its key moves");
   }
   const std::string& object = client_->NameOf(target_.handle.object);
-  if (result.outcome != Outcome::kOk || ConfigurationOfObject(world, object) != configuration_)
+  if (tally.ExemptIf(result.outcome != Outcome::kOk, "the wait has ended with an error") ||
+      tally.ExemptIf(ConfigurationOfObject(world, object) != configuration_, kMembersChanged) ||
+      tally.ExemptIf(world.options().link.loss.numerator != 0, kLossyLinks) ||
+      tally.ExemptIf(world.MayBeLost(object), kMajorityDamaged)) {
     return;
+  }
   const bool took = !IsCancellation(result) &&
                     result.replies.at(0).kind != model::Reply::Kind::kNullArray &&
                     waiter.commands[0].MayWrite();
-  // Links that keep losing messages allow no bound.
-  if (world.options().link.loss.numerator != 0 || !world.majority_undamaged()) return;
   const Instant from = is_calm ? arrived_at_
                                : std::max(refused_at_.value_or(arrived_at_),
                                           MajorityHealthyFrom(world, target_.node, object));
+  if (!Judges(tally, from > world.now() ? kNoHealthyMajority : nullptr)) return;
   const Duration bound =
       is_calm ? WakeBound(world.options()) : WakeBoundAfterFault(world.options());
   const EndedWait wait{from, world.now(), result.version, took};

@@ -50,11 +50,6 @@ class ClientPool {
   std::vector<std::unique_ptr<ShardClient>> clients_;
 };
 
-// Reads all keys of each object that clients have used, running the simulation meanwhile, and adds
-// the reads to the history as operations of client 0. Stops at the first read that gets no answer,
-// because other oracles check liveness. Call it between events, when the clients have stopped.
-void ReadAllKeys(World* world, const WorkloadSpec& spec);
-
 }  // namespace paxosstore::sim
 
 #endif  // PAXOSSTORE_SIM_STORE_CLIENTS_CLIENT_POOL_H_

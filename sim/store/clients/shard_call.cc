@@ -12,9 +12,11 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/requests/evaluator.h"
 #include "sim/store/clients/cancelled_wait.h"
+#include "sim/store/clients/oracle_names.h"
 #include "sim/store/clients/shard_client.h"
 #include "sim/store/clients/workload/client_cuts.h"
 #include "sim/store/clients/workload/lua_clients.h"
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/pipeline_order.h"
 #include "sim/store/oracles/right_to_stall.h"
 #include "sim/store/oracles/transactions.h"
@@ -380,10 +382,12 @@ std::optional<Call::Retry> ShardCall::PlanRetry() {
   const bool was_due =
       Retries() || (spec.patient && maybe_done && terms.kind == OperationKind::kPlain &&
                     ++client_->unknown_in_a_row_ > spec.attempts_max);
-  if (was_due && !MayStall(world_.Abilities())) {
-    group_.Report("progress after healing", "not answered, although " +
-                                                WhoCouldVote(world_.Abilities()) + ": " +
-                                                ToString(operation()));
+  const auto replicas = world_.Abilities(world_.HoldersOf(object()));
+  if (was_due && !world_.judge()
+                      .tally(resp::kClientsProgressName)
+                      .ExemptIf(MayStall(replicas), kNoHealthyMajority)) {
+    group_.Report(resp::kClientsProgressName, "not answered, although " + WhoCouldVote(replicas) +
+                                                  ": " + ToString(operation()));
   }
   return std::nullopt;
 }

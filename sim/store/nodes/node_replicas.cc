@@ -279,8 +279,7 @@ struct NodeReplicas::Machine final : ShardTap {
 
 NodeReplicas::NodeReplicas(NodeCluster* cluster, const WorldOptions& options)
     : ObservedCluster(&cluster->judge(), AsWholeNodesRun(options)), cluster_(*cluster) {
-  // A message may wait for the window of its connection, which the oracles do not see.
-  bounds_.idle.reset();
+  bounds_.has_narrow_connections = true;
 }
 
 NodeReplicas::~NodeReplicas() = default;

@@ -24,8 +24,10 @@ class RequestsEnd final : public Oracle {
 
   void OnListed(const ServedCall& call) override { End(call); }
 
-  // The requests that a crash ends need no answer.
-  void OnProcessEnd(ObservedReplica& self) override { shards_[self] = {}; }
+  void OnProcessEnd(ObservedReplica& self) override {
+    tally().Exempt("the process has ended", shards_[self].open.size());
+    shards_[self] = {};
+  }
 
   void OnPauseEnd(ObservedReplica& self, Duration length) override {
     shards_[self].paused = shards_[self].paused + length;
@@ -48,8 +50,12 @@ class RequestsEnd final : public Oracle {
     const auto is_overdue = [&](const Entry& since) {
       return now - since.begun - (shard.paused - since.paused) > bound_;
     };
+    // A request may wait behind an earlier one for its object that has more time, because it
+    // blocks.
+    std::set<std::string_view> busy;
     for (const auto& [ticket, entry] : shard.open) {
-      if (!is_overdue(entry)) return;
+      if (!is_overdue(entry)) busy.insert(entry.object);
+      if (busy.contains(entry.object)) continue;
       if (shard.forwarded.contains(entry.object) && !is_overdue(shard.last_piece)) continue;
       return Fail("node " + ToString(self.node()) + " has not answered a request of " +
                   ToString(entry.begun) + " yet" +
@@ -79,6 +85,7 @@ class RequestsEnd final : public Oracle {
   }
 
   void End(const ServedCall& call) {
+    tally().Judged();
     if (shards_[*call.replica].open.erase(call.ticket) > 0) return;
     Fail("node " + ToString(call.replica->node()) + " answered a request twice" +
          ExpectedAndSeen("one answer",

@@ -49,6 +49,7 @@ class BacklogLimit final : public Oracle {
     if (state.value == nullptr || state.accepted != state.promised) return;
     Accepted& accepted = stall.objects[object.name];
     if (std::exchange(accepted.newest, entry) == entry) return;
+    tally("backlog").Judged();
     if (stall.bytes > bytes_max_ && ++accepted.beyond_limit > kEntriesBeyondLimitMax) {
       Fail("n" + ToString(node) + " keeps accepting values of " + object.name + ", although " +
            std::to_string(stall.bytes) + " bytes wait for its disk and the limit is " +
@@ -57,18 +58,23 @@ class BacklogLimit final : public Oracle {
     stall.bytes += kRecordBytesMin + StringBytes(*state.value);
   }
 
-  // The second rule applies if the replica serves the request itself, and its members never change.
+  // The second rule applies if the replica serves the request itself. Each group has its own limit.
   void OnRequest(const ServedCall& call, const Request& request) override {
-    if (options_.initial_members != 0 || HasZones(options_)) return;
     if (call.replica->is_guest() || !call.replica->holds() || !MayWrite(request) ||
         MayWait(request))
       return;
-    waiting_[call.ticket] = timed_out_[*call.replica].size();
+    const std::vector<NodeId> group = cluster().HoldersOf(call.object);
+    if (std::ranges::count(group, call.replica->node()) == 0) return;
+    waiting_[call.ticket] = std::ranges::count_if(
+        timed_out_[*call.replica],
+        [&](const std::string& other) { return cluster().HoldersOf(other) == group; });
   }
 
   void OnResult(const ServedCall& call, const Result& result) override {
     const auto write = waiting_.extract(call.ticket);
     if (write.empty()) return;
+    const bool has_changed = cluster().NewestOf(call.replica->shard_id()).changed();
+    if (!Judges(tally("backlog"), has_changed ? kMembersChanged : nullptr)) return;
     const size_t waiting = write.mapped();
     if (waiting * kProposalBytes > bytes_max_ && result.outcome != Outcome::kRefused) {
       Fail("n" + ToString(call.replica->node()) + " took a write of " + call.object +
@@ -140,10 +146,9 @@ class StorageUse final : public Oracle {
     const bool is_nearly_full = options_.disk.free_bytes < options_.store.free_bytes_min * 2;
     const bool limits_engine = value.elements != Value::Elements::kNone &&
                                options_.shard->backlog_bytes_max < ShardOptions().backlog_bytes_max;
-    if ((!is_nearly_full && !limits_engine) || value.skips() || options_.initial_members > 0)
-      return;
-    if (!WasNeverDisturbed(cluster())) return;
+    if ((!is_nearly_full && !limits_engine) || value.skips()) return;
     if (limits_engine) largest_entry_ = std::max(largest_entry_, BytesInEngine(object, value));
+    if (!Judges(tally("storage"), FindExemption(node, track))) return;
     cluster().AfterEvent([=, this, name = std::string(object)] {
       // Rule 1 does not apply on a nearly full disk. A replica does not wait for its engines there,
       // because they may need further deletions before they can flush.
@@ -152,6 +157,13 @@ class StorageUse final : public Oracle {
   }
 
  private:
+  Exemption FindExemption(NodeId node, const ObjectTrack& track) {
+    if (cluster().NewestOf(track.members.shard).changed()) return kMembersChanged;
+    if (cluster().health().HealthyFrom(node).has_value())
+      return "the node may be copying what it missed in a fault";
+    return DisturbanceSince(cluster(), Now());
+  }
+
   void CheckMarked(NodeId node, const std::string& object, EntryId entry) {
     const auto stored = cluster().replica(node, object).entries().SummaryOf(object);
     if (!stored.has_value() || stored->chosen >= entry) return;

@@ -21,15 +21,13 @@ std::string Show(const ReplicaState& replica) {
          ToString(replica.held.applied);
 }
 
-// Returns the entry whose elements the engine must hold. That is the newest chosen entry, or 0 if
-// that entry has no elements.
+}  // namespace
+
 EntryId ElementsDue(const LogState& log) {
   const bool any =
       log.chosen_value != nullptr && log.chosen_value->elements != Value::Elements::kNone;
   return any ? log.chosen : EntryId();
 }
-
-}  // namespace
 
 std::optional<std::string> FindDivergence(const std::string& object,
                                           const std::vector<ReplicaState>& replicas) {

@@ -19,6 +19,10 @@ ORACLE_PROMISE(kConvergenceName, "replicas converge",
                "Once the faults are over and the clients have stopped, all replicas reach the same "
                "version and value of each object, and no entry stays pending.");
 
+// Returns the entry whose elements the engine must hold. That is the newest chosen entry, or 0 if
+// that entry has no elements.
+EntryId ElementsDue(const LogState& log);
+
 // Compares one object at all replicas, which may be in any order. Returns the difference as text,
 // or nullopt if there is none. An engine that is behind its log counts as a difference.
 std::optional<std::string> FindDivergence(const std::string& object,

@@ -8,6 +8,23 @@ namespace paxosstore::sim {
 
 constexpr Duration kBootstrapTime = Milliseconds(150);
 
+bool Judges(paxsim::Tally& tally, Exemption exemption) {
+  exemption == nullptr ? tally.Judged() : tally.Exempt(exemption);
+  return exemption == nullptr;
+}
+
+bool MadeRareChoice(const ObservedCluster& cluster, Instant since,
+                    std::initializer_list<RareChoice> choices) {
+  static constexpr paxsim::BuggifyPoint kPoints[] = {
+#define PAXOSSTORE_BUGGIFY(name, what) paxsim::NamedAfterConstant<paxsim::BuggifyPoint>(#name),
+#include "core/base/buggify.def"
+#undef PAXOSSTORE_BUGGIFY
+  };
+  return cluster.buggify() != nullptr && std::ranges::any_of(choices, [&](RareChoice choice) {
+           return cluster.buggify()->HasFired(kPoints[static_cast<size_t>(choice)], since);
+         });
+}
+
 bool IsFaultFreeSince(ObservedCluster& cluster, Instant since) {
   const WorldOptions& options = cluster.options();
   if (options.link.loss.numerator != 0) return false;
@@ -27,21 +44,23 @@ bool IsFaultFreeSince(ObservedCluster& cluster, Instant since) {
   return true;
 }
 
-bool IsUndisturbedSince(ObservedCluster& cluster, Instant since) {
-  const Instant rare_until = cluster.rare_choices_until();
-  return (rare_until == Instant() || rare_until + Seconds(1) <= since) &&
-         std::ranges::all_of(cluster.all_nodes(),
-                             [&](NodeId node) { return cluster.Serves(node); }) &&
-         IsFaultFreeSince(cluster, since);
+Exemption DisturbanceSince(ObservedCluster& cluster, Instant since) {
+  const auto serves = [&](NodeId node) { return cluster.Serves(node); };
+  if (!std::ranges::all_of(cluster.all_nodes(), serves) || !IsFaultFreeSince(cluster, since))
+    return kRecentFault;
+  using enum RareChoice;
+  const bool is_delayed = MadeRareChoice(
+      cluster, since - Seconds(1),
+      {kNoticeIgnored, kRefuseEarly, kOneAtATime, kSmallWindow, kEarlyTimeout, kNoBackoff,
+       kResendAtOnce, kEvictAtOnce, kTinyGroup, kWriteLater, kSegmentEarly});
+  return is_delayed ? kRareChoiceMade : nullptr;
 }
 
-bool WasNeverDisturbed(ObservedCluster& cluster) {
-  const auto has_failed = [&](NodeId node) {
-    return cluster.health().HealthyFrom(node).has_value();
-  };
-  return cluster.rare_choices_until() == Instant() &&
-         std::ranges::none_of(cluster.all_nodes(), has_failed) &&
-         IsUndisturbedSince(cluster, cluster.Now());
+bool HasAllVotes(const ObservedReplica& replica) {
+  if (replica.shard() == nullptr) return false;
+  const Generations generations = replica.generations();
+  return generations.announced && generations.knows_all &&
+         replica.entries().counts().recovering == 0;
 }
 
 Duration LongestRoundTrip(const WorldOptions& options) {

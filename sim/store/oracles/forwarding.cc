@@ -38,6 +38,10 @@ class ForwardingRules final : public Oracle {
 
   void OnStart(NodeId node) override { nodes_.erase(node); }
 
+  void OnMembers(NodeId, ShardId, const Configuration&) override { members_changed_at_ = Now(); }
+
+  void OnTakenOver(ObservedReplica&, ConfigurationId) override { members_changed_at_ = Now(); }
+
   void OnSend(const Hop& hop, const Message& message) override {
     Node& node = nodes_[hop.from];
     if (Now() >= node.next_look) CheckWaits(hop.from, node);
@@ -48,6 +52,7 @@ class ForwardingRules final : public Oracle {
     const auto* query = std::get_if<ForwardQuery>(&message.body);
     if (query == nullptr || query->fetch.has_value() || query->request.forward_id == 0) return;
     const std::pair key(hop.shard, query->round / kAttemptsMax);
+    tally().Judged();
     const bool may_repeat = !query->request.id.first;
     if (query->round % kAttemptsMax == 0) {
       CheckNotStopping(hop, message);
@@ -147,13 +152,13 @@ class ForwardingRules final : public Oracle {
   // if it has received nothing from the first replica for a round trip, and for at least a
   // millisecond.
   void CheckWasSilent(const Hop& hop, const Message& message, const Attempt& first) {
+    if (!Judges(tally("early retries"), DisturbanceSince(cluster(), first.at))) return;
     const WorldOptions& options = cluster().options();
     const Instant now = Now();
     if (now - first.at >= std::min(kWriteTimeMin, options.shard->request_timeout / 8)) return;
     const Duration silence_min = std::max(Milliseconds(1), options.link.latency.base * 2) * 3 / 4;
     const Instant heard_at = nodes_[hop.from].heard_at[{hop.shard, first.to}];
     if (heard_at == Instant() || now - heard_at >= silence_min) return;
-    if (!IsUndisturbedSince(cluster(), first.at)) return;
     FailSend(hop,
              "has just received a message from n" + ToString(first.to) + ", but repeats a write",
              message);
@@ -177,7 +182,6 @@ class ForwardingRules final : public Oracle {
 
   void CheckPreferred(const Hop& hop, const Request& request) {
     const Configuration& members = cluster().NewestOf(hop.shard);
-    if (members.changed()) return;
     const NodeId preferred = cluster().placement().PreferredReplica(request.object, members);
     auto& avoided = nodes_[hop.from].avoided;
     if (hop.to == preferred) avoided.erase({hop.shard, preferred});
@@ -188,8 +192,10 @@ class ForwardingRules final : public Oracle {
     Avoidance& avoidance = avoided.try_emplace({hop.shard, preferred}, fresh).first->second;
     if (now - avoidance.interval_from < kTrialInterval) return;
     avoidance.interval_from = now;
-    if (!IsUndisturbedSince(cluster(),
-                            avoidance.since - cluster().options().shard->request_timeout)) {
+    const Instant from = avoidance.since - cluster().options().shard->request_timeout;
+    const bool is_changing = members.changed() && members_changed_at_ >= from;
+    if (!Judges(tally("preferred replica"),
+                is_changing ? kMembersChanged : DisturbanceSince(cluster(), from))) {
       avoidance = fresh;
     } else if (++avoidance.intervals == kIntervalsMax) {
       Fail("n" + ToString(hop.from) + " has avoided the preferred replica n" + ToString(preferred) +
@@ -198,6 +204,7 @@ class ForwardingRules final : public Oracle {
   }
 
   std::map<NodeId, Node> nodes_;
+  Instant members_changed_at_;
   // This is true while the receiver of a write for an earlier process has not rejected it.
   bool owes_ticket_ = false;
 };

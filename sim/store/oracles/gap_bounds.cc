@@ -73,6 +73,11 @@ Duration RequestBoundOf(const WorldOptions& options) {
   return options.shard->request_timeout * 2 + Seconds(1);
 }
 
+// The replica may wait for `settle_after` on a slow clock, and then compete for the entry.
+Duration SpreadBoundOf(const WorldOptions& options) {
+  return options.shard->settle_after * 2 + BoundsOf(GapBoundsOf(options).timing).request;
+}
+
 bool HasSmallBacklog(const ShardOptions& settings) { return settings.backlog_bytes_max < 4 << 20; }
 
 bool AsksForNextPiece(const Message& message) {

@@ -34,6 +34,8 @@ struct GapBounds {
   // If true, most reads must finish within one round trip, and most writes within two and their
   // syncs.
   bool full_pace = false;
+  // If true, a connection may carry as little as one byte a microsecond, even without faults.
+  bool has_narrow_connections = false;
   Timing timing = {};
 };
 
@@ -43,6 +45,9 @@ GapBounds GapBoundsOf(const WorldOptions& options);
 
 // Returns the longest time that a request may take, whatever the faults.
 Duration RequestBoundOf(const WorldOptions& options);
+
+// Returns the time within which a healthy replica learns the outcome of an entry.
+Duration SpreadBoundOf(const WorldOptions& options);
 
 // Returns true if a replica may ignore messages because too much data waits for its disk. Simulated
 // clients write far less than 4 MiB in the time of a sync.

@@ -30,6 +30,15 @@ std::optional<Instant> Health::HealthyFrom(NodeId node) const {
   return std::ranges::max(spells, {}, &Spell::until).until;
 }
 
+Instant Health::UpFrom(NodeId node) const {
+  Instant from;
+  for (const Spell& spell : spells_[node.value()]) {
+    if (spell.node_fault != NodeFault::kWrongClock && spell.node_fault != NodeFault::kDamagedDisk)
+      from = std::max(from, spell.until);
+  }
+  return from;
+}
+
 void Health::NoteFull(NodeId node, Instant at) {
   full_since_[node.value()] = std::min(full_since_[node.value()], at);
 }

@@ -28,6 +28,9 @@ class Health {
   // Returns the time from which the node is healthy, which may lie in the future. Returns nullopt
   // if the node has never been faulty.
   std::optional<Instant> HealthyFrom(NodeId node) const;
+  // Like HealthyFrom, but ignores wrong clocks and damaged data, with which a node keeps working.
+  // Returns zero if the node has had no other fault.
+  Instant UpFrom(NodeId node) const;
   // Records that the node's disk is completely full from `at` until its fault kFullDisk ends.
   void NoteFull(NodeId node, Instant at);
   // Returns the time since which the disk has been completely full while the node had no other

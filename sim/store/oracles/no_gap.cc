@@ -7,7 +7,7 @@
 //   - While a node has requests for a group of a shard, some answer comes within a bound. Each
 //     single request has a wider bound, since it may wait behind others.
 //   - No request waits for more than a few round trips while nothing happens to its object
-//     (see Waits).
+//     (see Waits). This tight bound also holds right after a fault, once a majority is back.
 //   - No request is refused while there is room for it. If there is no room on the disks of a
 //     majority, a request that adds data is refused at once.
 //   - Where clients rarely compete, a scenario can demand that most answers take no longer than
@@ -24,6 +24,7 @@
 #include "core/paxos/group.h"
 #include "core/replica/context/shard_options.h"
 #include "core/runtime/runtime.h"
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
@@ -37,8 +38,15 @@ struct WaitSummary {
   size_t crowd = 0;
   // True if no other request for the same object was open at the same time.
   bool alone = true;
-  // True if the request's node forwarded a request for the object while this one was open.
+  // True if the request's node had a forwarded request for the object while this one was open.
   bool forwarded = false;
+  // The last time before the request at which a read of its object was repeated, or a piece of a
+  // copy was requested. The timer for the next repetition may be long.
+  std::optional<Instant> repeated_at;
+  // True if several ballots competed for an entry of the object.
+  bool contended = false;
+  // The longest time for which a promise or a vote on the object waited for the node's disk.
+  Duration slowest_write;
 };
 
 // Measures how long each request waits without a reason.
@@ -64,6 +72,9 @@ class Waits {
   void Drop(uint64_t ticket);
   // Reports a sent message, which may show progress for the requests on its object.
   void OnSend(NodeId from, const Message& message, Instant now);
+  // Reports that a promise or a vote of `node` has changed in its memory, or has become durable.
+  void OnVote(const std::string& object, NodeId node, bool is_durable, Instant now);
+  const WaitSummary& SoFar(uint64_t ticket) const { return waits_.at(ticket).summary; }
   // The number of open requests in the cluster.
   size_t open() const { return waits_.size(); }
   // Returns the last time that any node asked for a further piece of a large transfer (an answer or
@@ -81,6 +92,7 @@ class Waits {
     Instant idle_from;
     uint32_t overtaken = 0;
     WaitSummary summary;
+    std::optional<Instant> writing_since = {};
   };
   struct Activity {
     std::vector<Wait*> open;
@@ -89,6 +101,9 @@ class Waits {
     EntryId entry;      // The highest entry for which a ballot was sent.
     Instant opened_at;  // The time of the first ballot of `entry`.
     Instant exempt_until;
+    // The round of each node's last read query, and when it was first sent.
+    std::map<NodeId, std::pair<uint64_t, Instant>> reads;
+    std::optional<Instant> repeated_at;
   };
 
   void OnPaxos(NodeId from, const PaxosMessage& message, Instant now);
@@ -97,6 +112,7 @@ class Waits {
   void OnTurn(Activity& object, NodeId node, uint32_t entries, Instant now);
   // Reports a message with `bytes` bytes of the object's values. A large value justifies a wait.
   void OnValues(Activity& object, size_t bytes, Instant now);
+  void OnRead(NodeId from, const ReadQuery& query, Instant now);
   void OnForward(NodeId from, const ForwardQuery& query, Instant now);
   // Allows the object's requests to wait for a retransmission without that counting as idle time.
   void AllowResend(Activity& object, Instant now);
@@ -118,8 +134,12 @@ uint64_t Waits::Begin(const std::string& name, NodeId node, Instant now) {
   Wait& wait = waits_[++last_ticket_];
   wait = {&object, node, std::max(now, object.exempt_until), 0, {}};
   wait.summary.crowd = waits_.size();
+  wait.summary.repeated_at = object.repeated_at;
   object.open.push_back(&wait);
-  for (Wait* one : object.open) one->summary.alone &= object.open.size() == 1;
+  for (Wait* one : object.open) {
+    one->summary.alone &= object.open.size() == 1;
+    wait.summary.forwarded |= one->node == node && one->summary.forwarded;
+  }
   return last_ticket_;
 }
 
@@ -145,6 +165,7 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
   } else if (const auto* copy = std::get_if<ElementsQuery>(&message.body)) {
     // The copy of an object may pause for `resend` before and after each piece.
     Exempt(objects_[copy->object], now - resend, now + resend);
+    objects_[copy->object].repeated_at = now;
     if (!copy->after.empty()) last_piece_at_ = now;
     if (HasSmallBacklog(*timing_.settings)) AllowResend(objects_[copy->object], now);
   } else if (const auto* query = std::get_if<ForwardQuery>(&message.body)) {
@@ -153,6 +174,30 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
   } else if (const auto* reply = std::get_if<ReadReply>(&message.body)) {
     if (reply->newer.has_value())
       OnValues(objects_[reply->object], ValueBytes(reply->newer->value), now);
+  } else if (const auto* read = std::get_if<ReadQuery>(&message.body)) {
+    OnRead(from, *read, now);
+  } else if (const auto* bundle = std::get_if<ReadBundle>(&message.body)) {
+    for (const ReadQuery& one : bundle->queries) OnRead(from, one, now);
+  }
+}
+
+void Waits::OnRead(NodeId from, const ReadQuery& query, Instant now) {
+  const auto object = objects_.find(query.object);
+  if (object == objects_.end()) return;
+  auto& [round, sent_at] = object->second.reads[from];
+  if (std::exchange(round, query.round) != query.round) sent_at = now;
+  if (now - sent_at >= timing_.settings->resend_after / 2) object->second.repeated_at = now;
+}
+
+void Waits::OnVote(const std::string& name, NodeId node, bool is_durable, Instant now) {
+  const auto object = objects_.find(name);
+  if (object == objects_.end()) return;
+  for (Wait* wait : object->second.open) {
+    if (wait->node != node) continue;
+    const Instant since = wait->writing_since.value_or(now);
+    wait->writing_since = is_durable ? std::nullopt : std::optional(since);
+    if (is_durable)
+      wait->summary.slowest_write = std::max(wait->summary.slowest_write, now - since);
   }
 }
 
@@ -180,6 +225,7 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
       std::ranges::count(object.ballots, message.entry, &std::pair<EntryId, Ballot>::first);
   object.ballots.emplace_back(message.entry, ballot);
   if (losses == 0) return OnTurn(object, from, /*entries=*/1, now);
+  for (Wait* wait : object.open) wait->summary.contended = true;
   // Each lost ballot doubles the backoff. From the second loss on, a proposer that had to send a
   // message again backs off for at least as long as it waited for that one.
   Duration backoff = settings.backoff * (int64_t{1} << std::min<int64_t>(losses, 5));
@@ -250,6 +296,12 @@ class NoGap final : public Oracle {
   // A change of members does not justify a gap.
   void OnMembers(NodeId, ShardId shard, const Configuration& members) override;
   void OnSend(const Hop& hop, const Message& message) override;
+  void OnState(NodeId node, const ObjectTrack& object, EntryId, const AcceptorState&) override {
+    waits_.OnVote(object.name, node, /*is_durable=*/false, Now());
+  }
+  void OnDurable(NodeId node, const ObjectTrack& object, const EntryRecord&) override {
+    waits_.OnVote(object.name, node, /*is_durable=*/true, Now());
+  }
   void OnRequest(const ServedCall& call, const Request& request) override;
   void OnResult(const ServedCall& call, const Result& result) override;
   void OnTick(ObservedReplica& self) override;
@@ -278,6 +330,9 @@ class NoGap final : public Oracle {
   Instant OwesFrom(NodeId node, ShardId shard, uint32_t slot) const;
   // Returns the time from which all nodes of the replica group count as healthy.
   Instant AllFrom(const Holders& holders) const;
+  // Returns how many nodes of the group have all their votes now, and have been up and connected
+  // from just before `since`. Returns 0 if `node` has not been. Wrong clocks do not matter.
+  size_t CountBack(NodeId node, ShardId shard, const Holders& holders, Instant since) const;
   // Returns true if `node` must know by `now` that a majority of the replica group has full disks.
   bool KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) const;
   void Note(const Holders& holders, Instant since, const Latencies& more);
@@ -290,6 +345,11 @@ class NoGap final : public Oracle {
   const std::map<NodeId, std::string>& zones_ = cluster().joint_zones();
   Waits waits_{bounds_.timing};
   Instant timed_out_at_;  // The last time that any request timed out, or zero if none has.
+  // Until this time, a message between healthy nodes may wait long behind others in its connection.
+  Instant congested_until_;
+  Instant turned_away_at_;  // when a replica last refused a forwarded request
+  paxsim::Tally& tight_bound_ = tally("tight bound");
+  paxsim::Tally& refusals_ = tally("refusals");
   PerReplica<std::unique_ptr<Answers>> answers_;
 };
 
@@ -303,9 +363,10 @@ class Answers {
   struct Asked {
     Instant at;
     bool writes = false;
-    // True if the request may block, wait behind an earlier request of its connection, or meet full
-    // queues. The latency of such a request is not checked.
-    bool waits = false;
+    // Why the request may wait for any length of time, or null.
+    Exemption waits = nullptr;
+    // NoGap::CountBack when the request arrived.
+    size_t back = 0;
     // True if the request must be refused because a majority of the replicas has full disks.
     bool lacks_room = false;
     uint32_t slot = 0;
@@ -339,8 +400,8 @@ class Answers {
     // Whether the node has answered a request for the group. Nothing is checked before that,
     // because a new cluster serves only after all of its nodes have connected.
     bool has_answered = false;
-    // The time by which the nodes of a new cluster know that all of them vote. Idle times and
-    // refusals of earlier requests are not checked.
+    // The time by which the nodes of a new cluster know that all of them vote. Refusals
+    // of earlier requests are not checked.
     Instant started;
     // Element 0 has a bit for each of the last kInARow reads, and element 1 for the writes. A bit
     // is set if the request took longer than its round trips and syncs explain.
@@ -348,13 +409,17 @@ class Answers {
   };
   void Check(const Stream& stream, Instant now);
   void CheckWait(const Asked& asked, Instant now);
-  // Returns true if no message about the request can have been lost, the cluster had finished
-  // starting, and the store took no rare action on purpose (core/base/buggify.h).
-  bool IsUndisturbed(const Asked& asked) const;
+  Exemption FindReasonToWait(const Request& request, const NoGap::Holders& holders) const;
+  // Returns the exemption that applies to the tight bound and to refusals, whatever the health.
+  Exemption FindDisturbance(const Asked& asked) const;
+  // Returns true if the cluster had started, and the node and a majority had long been healthy.
+  bool IsSettled(const Asked& asked) const;
+  bool WereAllSettled(const Asked& asked) const;
+  Exemption FindReasonToIdle(const Asked& asked, const WaitSummary& wait, bool done) const;
+  Exemption FindReasonToRefuse(const Asked& asked, const WaitSummary& wait, Instant now) const;
   // Returns true if the members of the shard changed shortly before the request, or during it.
   bool MetChange(const Asked& asked) const;
-  void CheckIdle(const Asked& asked, const WaitSummary& wait, bool done);
-  void CheckRefusal(const Asked& asked, const WaitSummary& wait, const Result& result, Instant now);
+  void CheckIdle(const Asked& asked, const WaitSummary& wait);
   void Fail(const Asked& asked, const std::string& what);
   void CheckPace(const Asked& asked, Duration took);
 
@@ -363,7 +428,22 @@ class Answers {
   const ShardId shard_;
   std::map<uint32_t, Stream> streams_;
   std::map<uint64_t, Asked> open_;  // by ServedCall::ticket
+  Instant failed_at_;               // when a request last timed out, or was forwarded in vain
 };
+
+constexpr char kBlocks[] = "the request blocks, or is behind one that does";
+constexpr char kPipelined[] = "the request waits for an earlier one of its connection";
+constexpr Exemption kQueuesFull = "the queues may be full";
+constexpr Exemption kNotHealthy = "the node or a majority has a fault, or has just had one";
+
+// Returns a clause for the failure message if the request met proposers that duel although each
+// step outlasts their timers. The clause gives such failures a signature of their own
+// (tools/ci/known).
+std::string DescribeDuel(const WaitSummary& wait, const ShardOptions& settings) {
+  return wait.contended && wait.slowest_write > settings.resend_after
+             ? " while proposers competed and a write to the log outlasted resend_after"
+             : "";
+}
 
 // Returns true if a queue may be full while `requests` are open in the cluster. A forwarded request
 // may be queued several times, and the store queues work of its own for each object.
@@ -393,7 +473,19 @@ NoGap::NoGap(const Context& context) : Oracle(context), holders_(cluster().place
 }
 
 void NoGap::OnSend(const Hop& hop, const Message& message) {
-  if (cluster().faults_are_known()) waits_.OnSend(hop.from, message, Now());
+  if (!cluster().faults_are_known()) return;
+  waits_.OnSend(hop.from, message, Now());
+  const auto* reply = std::get_if<ForwardReply>(&message.body);
+  if (reply != nullptr && !reply->piece.has_value() && !reply->ticket.has_value() &&
+      reply->result.outcome == Outcome::kRefused)
+    turned_away_at_ = Now();
+  if (!bounds_.has_narrow_connections || !bounds_.idle.has_value()) return;
+  cluster().AfterEvent([this, hop] {
+    const Duration queued = Microseconds(static_cast<int64_t>(cluster().Underway(hop)));
+    if (queued > *bounds_.idle / 2 &&
+        std::max(health_->UpFrom(hop.from), health_->UpFrom(hop.to)) <= Now())
+      congested_until_ = std::max(congested_until_, Now() + queued);
+  });
 }
 
 void NoGap::OnRequest(const ServedCall& call, const Request& request) {
@@ -472,6 +564,28 @@ Instant NoGap::AllFrom(const Holders& holders) const {
   return fit;
 }
 
+size_t NoGap::CountBack(NodeId node, ShardId shard, const Holders& holders, Instant since) const {
+  const Instant from = std::max(Instant(), since - bounds_.timing.settings->resend_after);
+  if (!cluster().faults_are_known() || std::max(holders.not_before, health_->UpFrom(node)) > from)
+    return 0;
+  size_t back = 0;
+  bool is_damaged = false;
+  for (const NodeId member : holders.group.nodes) {
+    const ObservedReplica& replica = cluster().replica(member, shard);
+    if (health_->UpFrom(member) <= from && !replica.HasSeenDiskError() && HasAllVotes(replica) &&
+        cluster().undamaged(member)) {
+      ++back;
+    } else if (member == node) {
+      return 0;
+    }
+    is_damaged |= !replica.DiskIsSound();
+  }
+  // A replica that finds damage needs all others to recover.
+  if (is_damaged && (back < holders.group.nodes.size() || !cluster().majority_undamaged()))
+    return 0;
+  return back;
+}
+
 // Each node checks its free disk space before a heartbeat, and reports the result in the heartbeat.
 bool NoGap::KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) const {
   const std::vector<NodeId>& members = holders.group.nodes;
@@ -497,29 +611,38 @@ Answers::~Answers() {
   for (const auto& [ticket, asked] : open_) no_gap_->waits_.Drop(asked.ticket);
 }
 
+Exemption Answers::FindReasonToWait(const Request& request, const NoGap::Holders& holders) const {
+  if (MayWait(request)) return kBlocks;
+  bool is_pipelined = false;
+  for (const auto& [ticket, earlier] : open_) {
+    if (request.connection == 0 || earlier.connection != request.connection) continue;
+    if (earlier.waits == kBlocks) return kBlocks;
+    is_pipelined = true;
+  }
+  // A node forwards a request again and again while the queues of all replicas are full.
+  const size_t requests = no_gap_->waits_.open();
+  if ((!holders.group.Has(node_) || holders.since != Instant()) && requests > 0 &&
+      MayBeOverloaded(*no_gap_->bounds_.timing.settings, requests, /*objects=*/0)) {
+    return kQueuesFull;
+  }
+  return is_pipelined ? kPipelined : nullptr;
+}
+
 void Answers::Begin(const ServedCall& call, const Request& request) {
   const Instant now = call.at;
   const uint32_t slot = SlotOfObject(request.object);
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, slot);
   const SlotGroup& group = holders.group;
-  const bool is_pipelined =
-      request.connection != 0 && std::ranges::any_of(open_, [&](const auto& open) {
-        return open.second.connection == request.connection;
-      });
-  // A node forwards a request again and again while the queues of all replicas are full.
-  Waits& waits = no_gap_->waits_;
-  const bool may_be_turned_away =
-      (!group.Has(node_) || holders.since != Instant()) && waits.open() > 0 &&
-      MayBeOverloaded(*no_gap_->bounds_.timing.settings, waits.open(), /*objects=*/0);
   const Asked& asked = open_[call.ticket] = {
       .at = now,
       .writes = std::ranges::any_of(request.commands, &model::Command::MayWrite),
-      .waits = MayWait(request) || is_pipelined || may_be_turned_away,
+      .waits = FindReasonToWait(request, holders),
+      .back = no_gap_->CountBack(node_, shard_, holders, now),
       .lacks_room = std::ranges::any_of(request.commands, &model::Command::MayGrow) &&
                     no_gap_->KnowsOfFullDisks(node_, holders, now),
       .slot = slot,
       .stream = group.slots.first,
-      .ticket = waits.Begin(request.object, node_, now),
+      .ticket = no_gap_->waits_.Begin(request.object, node_, now),
       .id = request.id,
       .object = request.object,
       .connection = request.connection};
@@ -544,23 +667,26 @@ void Answers::End(const ServedCall& call, const Result& result, Instant now) {
   const bool done = result.outcome == Outcome::kOk;
   if (done) Check(stream, now);
   const bool is_judged = stream.has_answered && !asked.waits;
-  if (is_judged) CheckWait(asked, now);
+  Exemption exemption = stream.has_answered ? asked.waits : kClusterStarts;
+  if (is_judged && no_gap_->OwesFrom(node_, shard_, asked.slot) > now) exemption = kNotHealthy;
+  if (Judges(no_gap_->tally(), exemption)) CheckWait(asked, now);
   const WaitSummary wait = no_gap_->waits_.End(asked.ticket, now);
   const bool timed_out =
       !done && now - asked.at >= no_gap_->bounds_.timing.settings->request_timeout / 2;
   if (timed_out) no_gap_->timed_out_at_ = now;
-  if (is_judged && IsUndisturbed(asked)) {
-    if (asked.lacks_room && !wait.forwarded && (done || timed_out)) {
-      no_gap_->Fail("node " + ToString(node_) +
-                    " has not refused more data at once, although the disks of a majority are full"
-                    "\n  the request is " +
-                    RequestInWords(asked.id, asked.object));
-    }
-    if (SettledFrom(no_gap_->OwesFrom(node_, shard_, asked.slot), no_gap_->bounds_) <= asked.at) {
-      CheckIdle(asked, wait, done);
-      if (!timed_out) CheckRefusal(asked, wait, result, now);
-    }
+  if (asked.lacks_room && is_judged && asked.at >= stream.started && !wait.forwarded &&
+      Judges(no_gap_->tally("full disks"), FindDisturbance(asked)) && (done || timed_out)) {
+    no_gap_->Fail("node " + ToString(node_) +
+                  " has not refused more data at once, although the disks of a majority are full"
+                  "\n  the request is " +
+                  RequestInWords(asked.id, asked.object));
   }
+  if (Judges(no_gap_->tight_bound_, FindReasonToIdle(asked, wait, done))) CheckIdle(asked, wait);
+  if (!timed_out && Judges(no_gap_->refusals_, FindReasonToRefuse(asked, wait, now)) &&
+      result.outcome == Outcome::kRefused && !result.for_good) {
+    Fail(asked, "was refused (" + result.reason + ")");
+  }
+  if (timed_out || (!done && wait.forwarded)) failed_at_ = now;
   if (!asked.waits) stream.open.extract(asked.slot);
   if (!done) return;
   if (is_judged && no_gap_->OwesFrom(node_, shard_, asked.slot) <= asked.at) {
@@ -617,13 +743,33 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
   const Duration bound = bounds.request + bounds.silence / 4 * entries_ahead;
   if (since >= now || now - since <= bound) return;
   if (MayBeTransferring(no_gap_->waits_, bounds, bounds.request, now)) return;
-  Fail(asked, "has waited for " + ToString(now - since) + " (" + ToString(bound) + " are allowed)");
+  Fail(asked, "has waited for " + ToString(now - since) + " (" + ToString(bound) + " are allowed)" +
+                  DescribeDuel(no_gap_->waits_.SoFar(asked.ticket), settings));
 }
 
-bool Answers::IsUndisturbed(const Asked& asked) const {
-  const Instant rare_until = no_gap_->cluster().rare_choices_until();
-  return no_gap_->bounds_.idle.has_value() && asked.at >= streams_.at(asked.stream).started &&
-         (rare_until == Instant() || asked.at >= rare_until + no_gap_->bounds_.healthy_for);
+Exemption Answers::FindDisturbance(const Asked& asked) const {
+  const GapBounds& bounds = no_gap_->bounds_;
+  if (!bounds.idle.has_value()) return bounds.timing.loses_messages ? kLossyLinks : kOtherBuild;
+  if (!streams_.at(asked.stream).has_answered) return kClusterStarts;
+  if (asked.waits == kBlocks) return kBlocks;
+  // A pipeline or a queue explains an idle time only if some request was refused or has timed out.
+  if (asked.waits != nullptr && std::max(failed_at_, no_gap_->turned_away_at_) >= asked.at)
+    return asked.waits;
+  using enum RareChoice;
+  const bool is_delayed = MadeRareChoice(no_gap_->cluster(), asked.at - bounds.healthy_for,
+                                         {kNoticeIgnored, kRefuseEarly, kEarlyTimeout,
+                                          kResendAtOnce, kTinyGroup, kWriteLater, kSegmentEarly});
+  return is_delayed ? kRareChoiceMade : nullptr;
+}
+
+bool Answers::IsSettled(const Asked& asked) const {
+  return asked.at >= streams_.at(asked.stream).started &&
+         asked.at >= SettledFrom(no_gap_->OwesFrom(node_, shard_, asked.slot), no_gap_->bounds_);
+}
+
+bool Answers::WereAllSettled(const Asked& asked) const {
+  const Instant all_from = no_gap_->AllFrom(no_gap_->HoldersOf(shard_, asked.slot));
+  return IsSettled(asked) && asked.at >= SettledFrom(all_from, no_gap_->bounds_);
 }
 
 bool Answers::MetChange(const Asked& asked) const {
@@ -631,14 +777,30 @@ bool Answers::MetChange(const Asked& asked) const {
   return since != Instant() && asked.at < since + no_gap_->bounds_.healthy_for;
 }
 
-void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) {
+Exemption Answers::FindReasonToIdle(const Asked& asked, const WaitSummary& wait, bool done) const {
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
+  const size_t replicas = holders.group.nodes.size();
+  const size_t back = std::min(asked.back, no_gap_->CountBack(node_, shard_, holders, asked.at));
+  if (!IsSettled(asked)) {
+    if (back * 2 <= replicas) return kNotHealthy;
+    if (MetChange(asked)) return kMembersChanged;
+    if (wait.repeated_at > asked.at - no_gap_->bounds_.healthy_for * 2)
+      return "a timer of the key may still be long after a fault";
+  }
+  if (const Exemption disturbance = FindDisturbance(asked)) return disturbance;
+  if (no_gap_->congested_until_ > asked.at) return "much data waits in a connection";
+  const bool all_serve =
+      WereAllSettled(asked) || (back == replicas && no_gap_->turned_away_at_ < asked.at);
+  // After a change of members, the replica that has failed may be a former member.
+  if (wait.forwarded && (!done || !all_serve || MetChange(asked)))
+    return "a forwarder needs a time-out to skip a failed replica";
+  return nullptr;
+}
+
+void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait) {
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = *bounds.timing.settings;
-  const bool all_are_healthy = SettledFrom(no_gap_->AllFrom(holders), bounds) <= asked.at;
-  // A node that forwards a request needs a time-out to skip a replica that has failed. After a
-  // change of members, that replica may be a former member.
-  if (wait.forwarded && (!done || !all_are_healthy || MetChange(asked))) return;
+  const bool all_are_healthy = WereAllSettled(asked);
   // The log may sync the records of all requests one after another.
   Duration bound = *bounds.idle + bounds.timing.sync * static_cast<int64_t>(wait.crowd * 2);
   // With a small backlog, writes wait while an engine flushes what was applied together. Each small
@@ -654,26 +816,28 @@ void Answers::CheckIdle(const Asked& asked, const WaitSummary& wait, bool done) 
                   " in which nothing happened to its object (" + ToString(bound) + " are allowed)");
 }
 
-void Answers::CheckRefusal(const Asked& asked, const WaitSummary& wait, const Result& result,
-                           Instant now) {
-  if (result.outcome != Outcome::kRefused || result.for_good) return;
+Exemption Answers::FindReasonToRefuse(const Asked& asked, const WaitSummary& wait,
+                                      Instant now) const {
+  if (!IsSettled(asked)) return kNotHealthy;
+  if (const Exemption disturbance = FindDisturbance(asked)) return disturbance;
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = *bounds.timing.settings;
-  if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_.objects())) return;
+  if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_.objects())) return kQueuesFull;
   // Proposals that have timed out take room in the backlog, which matters only if that is small.
   const Instant owes_from = no_gap_->OwesFrom(node_, shard_, asked.slot);
   const Instant trouble = std::max(owes_from, no_gap_->timed_out_at_);
   if (HasSmallBacklog(settings) && trouble != Instant() && asked.at < trouble + bounds.request)
-    return;
+    return "proposals that have timed out may fill the backlog";
   // A read of many elements is refused if its object changes and one of its keys expires.
-  if (!asked.writes && !wait.alone && now > asked.at) return;
+  if (!asked.writes && !wait.alone && now > asked.at)
+    return "a long read may have met a write and an expiry";
   // A node refuses the requests that it still has when it gives their slot away. A new member has
   // not yet learnt which of the others have free disk space.
   const NoGap::Holders& holders = no_gap_->HoldersOf(shard_, asked.slot);
   if (MetChange(asked) &&
       (!holders.group.Has(node_) || wait.forwarded || no_gap_->AllFrom(holders) > asked.at))
-    return;
-  Fail(asked, "was refused (" + result.reason + ")");
+    return kMembersChanged;
+  return nullptr;
 }
 
 void Answers::Fail(const Asked& asked, const std::string& what) {

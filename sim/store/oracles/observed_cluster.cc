@@ -8,6 +8,7 @@
 #include "core/model/limits.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/convergence.h"
+#include "sim/store/oracles/fault_free.h"
 
 namespace paxosstore::sim {
 
@@ -175,6 +176,18 @@ std::optional<std::vector<ReplicaState>> ObservedCluster::Replicas(const std::st
   return replicas;
 }
 
+bool ObservedCluster::MayBeLost(const std::string& object) {
+  if (majority_undamaged()) return false;
+  return std::ranges::any_of(HoldersOf(object), [&](NodeId node) {
+    const ObservedReplica& holder = replica(node, object);
+    if (!undamaged(node) || !HasAllVotes(holder)) return true;
+    if (holder.shard()->configuration().id != ConfigurationOf(holder.shard_id())) return true;
+    const DiskModel::QuietReads quiet(&holder.disk());
+    const LogState log = holder.process().Inspect(object);
+    return log.recovering || holder.process().InspectElements(object).applied != ElementsDue(log);
+  });
+}
+
 std::optional<std::string> ObservedCluster::FindOpenRequest() const {
   // A proposed request stays open until a majority answers.
   if (!majority_undamaged()) return std::nullopt;
@@ -193,15 +206,21 @@ std::optional<std::string> ObservedCluster::FindOpenRequest() const {
   return std::nullopt;
 }
 
-std::optional<std::string> ObservedCluster::FindDivergence() {
-  if (!majority_undamaged()) return std::nullopt;
+std::optional<std::string> ObservedCluster::FindDivergence(paxsim::Tally* tally) {
+  const bool is_undamaged = majority_undamaged();
+  uint64_t judged = 0;
   for (const ObjectTrack& object : oracles_.ledger().objects()) {
+    if (!is_undamaged && MayBeLost(object.name)) continue;
+    ++judged;
     const auto replicas = Replicas(object.name);
     if (!replicas.has_value()) return "a node does not serve";
     if (auto difference = sim::FindDivergence(object.name, *replicas)) return difference;
     if (clocks_were_wrong_) continue;
     if (auto left = FindExpiredKey(object.name, *replicas, Now())) return left;
   }
+  if (tally == nullptr) return std::nullopt;
+  tally->Judged(judged);
+  if (!is_undamaged) tally->Exempt(kMajorityDamaged, oracles_.ledger().objects().size() - judged);
   return std::nullopt;
 }
 

@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_OBSERVED_CLUSTER_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_OBSERVED_CLUSTER_H_
 
+#include <paxsim/buggify.h>
+
 #include <deque>
 #include <map>
 #include <optional>
@@ -82,10 +84,10 @@ class ObservedCluster {
   // Declares that all faults are reported to health() from now on, so that delays can be judged.
   void SetFaultsKnown() { faults_are_known_ = true; }
   bool faults_are_known() const { return faults_are_known_; }
-  // Reports that the store takes rare but legal actions on purpose (core/base/buggify.h) until
-  // `end`, such as refusing a request. Until then, idle times and refusals are not checked.
-  void SetRareChoicesUntil(Instant end) { rare_choices_until_ = end; }
-  Instant rare_choices_until() const { return rare_choices_until_; }
+  // The source of the store's rare but legal choices (core/base/buggify.h), or null if it makes
+  // none. Oracles ask MadeRareChoice (fault_free.h).
+  void set_buggify(const paxsim::Buggify* buggify) { buggify_ = buggify; }
+  const paxsim::Buggify* buggify() const { return buggify_; }
   bool clocks_were_wrong() const { return clocks_were_wrong_; }
   // Returns false if the node's disk has lost durable data and the store cannot repair that. With
   // StoreOptions::repair it always returns true.
@@ -93,6 +95,9 @@ class ObservedCluster {
   // Returns false if at least half of some replica group may have lost data. The store then no
   // longer promises progress, but must still give no wrong answer.
   bool majority_undamaged() const;
+  // Returns true if `object` may stay unavailable: majority_undamaged() is false, and some replica
+  // of the object has not got its votes or its elements back.
+  bool MayBeLost(const std::string& object);
 
   // --- Delays ---
 
@@ -130,8 +135,9 @@ class ObservedCluster {
   // inspection. Returns nullopt if a replica with an undamaged disk does not serve.
   std::optional<std::vector<ReplicaState>> Replicas(const std::string& object);
   // Describes the first object whose replicas differ, or another problem that remains after all
-  // faults have ended. Returns nullopt if there is none.
-  std::optional<std::string> FindDivergence();
+  // faults have ended. Returns nullopt if there is none, and then counts each object in
+  // `tally`, if that is given. Objects that MayBeLost are exempt.
+  std::optional<std::string> FindDivergence(paxsim::Tally* tally = nullptr);
   // Returns the largest excess of objects in memory that any shard has had. A shard may keep
   // ShardOptions::resident_objects_max objects, plus one for each queued request.
   uint64_t resident_beyond() const { return resident_beyond_; }
@@ -169,7 +175,7 @@ class ObservedCluster {
   std::map<std::pair<std::string, EntryId>, uint64_t> element_digests_;  // StoreShadow::Digests
   std::map<NodeId, std::string> joint_zones_;
   bool faults_are_known_ = false, clocks_were_wrong_ = false;
-  Instant rare_choices_until_;
+  const paxsim::Buggify* buggify_ = nullptr;
   LatenciesByFault latencies_;
   uint64_t last_ticket_ = 0, resident_beyond_ = 0;
   std::vector<Message> sent_items_, delivered_items_;

@@ -45,22 +45,27 @@ class PromptAnswers final : public Oracle {
         query == nullptr ? nullptr : cluster().replica(hop.to, hop.shard).shard();
     if (shard == nullptr || !shard->is_member()) return;
     if (message.configuration == shard->configuration().id.Next())
-      nodes_[hop.to].early[hop.shard].push_back({hop.from, message.configuration, *query});
+      nodes_[hop.to].early[hop.shard].push_back({hop.from, message.configuration, *query, Now()});
   }
 
   void OnMembers(NodeId node, ShardId shard, const Configuration& members) override {
+    // With new members, a replica may forget which of them it does not hear.
+    for (const NodeId other : cluster().all_nodes())
+      nodes_[node].told_unheard.erase(Hop{node, shard, other}.Key());
     const std::vector<Early> early = std::exchange(nodes_[node].early[shard], {});
     // With low limits, a replica may drop a query that comes before its configuration, or hold back
     // a large answer. Rule 2 is not checked then.
     const ShardOptions& settings = *cluster().options().shard;
-    if (early.empty() || IS_LOWERED(kEarlyMessages) ||
-        settings.small_value_bytes_max < ShardOptions().small_value_bytes_max ||
-        !WasNeverDisturbed(cluster())) {
-      return;
-    }
+    const bool has_low_limits =
+        IS_LOWERED(kEarlyMessages) ||
+        settings.small_value_bytes_max < ShardOptions().small_value_bytes_max;
     for (const Early& one : early) {
-      if (one.configuration == members.id && members.Holds(node, one.query.object))
+      if (one.configuration != members.id || !members.Holds(node, one.query.object)) continue;
+      if (Judges(tally("early queries"), has_low_limits
+                                             ? "a low limit may drop the query or delay its answer"
+                                             : DisturbanceSince(cluster(), one.arrived_at))) {
         due_.insert({one.from, one.query.round, one.query.object});
+      }
     }
     cluster().AfterEvent([this, node] {
       if (due_.empty()) return;
@@ -74,6 +79,7 @@ class PromptAnswers final : public Oracle {
     NodeId from;
     ConfigurationId configuration;
     ReadQuery query;
+    Instant arrived_at;
   };
   struct Node {
     // A heartbeat tells a peer whether its messages reach the sender. This set holds the links to
@@ -84,9 +90,12 @@ class PromptAnswers final : public Oracle {
 
   void OnHeartbeat(const Hop& hop, const Message& message) {
     if (!nodes_[hop.to].told_unheard.contains(hop.Back().Key())) return;
-    if (cluster().NewestOf(hop.shard).changed() || !cluster().IsCurrent(hop, message)) return;
-    // A replica whose store has failed sends no answers.
-    if (!cluster().replica(hop.to, hop.shard).DiskIsSound()) return;
+    if (tally().ExemptIf(!cluster().IsCurrent(hop, message), "the heartbeat is out of date") ||
+        tally().ExemptIf(!cluster().replica(hop.to, hop.shard).DiskIsSound(),
+                         "the receiver's store may have failed")) {
+      return;
+    }
+    tally().Judged();
     owes_heartbeat_ = true;
     cluster().AfterEvent([this, hop] {
       if (!owes_heartbeat_) return;

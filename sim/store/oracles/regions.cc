@@ -11,6 +11,7 @@
 #include <set>
 #include <tuple>
 
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
@@ -73,8 +74,9 @@ class Regions final : public Oracle {
     const bool may_cross = std::holds_alternative<ForwardReply>(message.body) ||
                            std::holds_alternative<ListReply>(message.body) ||
                            std::holds_alternative<MembersNotice>(message.body);
-    if (may_cross || at_home == at_home_.end() || at_home->second.id != newest) return;
-    if (ConcernsOtherGroups(from, at_home->second, message)) return;
+    if (at_home == at_home_.end()) return;
+    if (!Judges(tally(), at_home->second.id != newest ? kMembersChanged : nullptr)) return;
+    if (may_cross || ConcernsOtherGroups(from, at_home->second, message)) return;
     Fail("shard " + ToString(shard) + " is in the region of node " + ToString(from) +
          ", which sends to node " + ToString(to) + ": " + ToString(message));
   }

@@ -13,6 +13,7 @@
 
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
@@ -57,7 +58,8 @@ class RepairPaceRules final : public Oracle {
     Replica& replica = replicas_[{hop.from, hop.shard}];
     if (std::exchange(replica.round, digest->round) != digest->round) {
       replica.told.clear();
-      if (message.configuration == cluster().ConfigurationOf(hop.shard))
+      const bool is_current = message.configuration == cluster().ConfigurationOf(hop.shard);
+      if (Judges(tally(), is_current ? nullptr : kMembersChanged))
         cluster().AfterEvent([this, hop] { CheckGroups(hop.from, hop.shard); });
       CheckNoHurry(hop, message, replica);
     }
@@ -128,18 +130,26 @@ class RepairPaceRules final : public Oracle {
   void CheckNoHurry(const Hop& hop, const Message& message, Replica& replica) {
     const std::optional<Instant> third_last =
         std::exchange(replica.step_before_at, std::exchange(replica.last_step_at, Now()));
-    if (!third_last.has_value() || Now() - *third_last >= settings_.anti_entropy_every / 2) return;
-    const Configuration& members = cluster().NewestOf(hop.shard);
-    if (members.changed() || cluster().rare_choices_until() > *third_last ||
-        cluster().replica(hop.from, hop.shard).generations().knows_all) {
+    if (!third_last.has_value() || cluster().replica(hop.from, hop.shard).generations().knows_all)
       return;
+    if (Judges(tally("inventory first"), FindReasonToHurry(hop, replica, *third_last)) &&
+        Now() - *third_last < settings_.anti_entropy_every / 2) {
+      FailSend(hop, "runs anti-entropy ahead of its own inventory", message);
     }
+  }
+
+  Exemption FindReasonToHurry(const Hop& hop, Replica& replica, Instant since) {
+    const Configuration& members = cluster().NewestOf(hop.shard);
+    if (members.changed()) return kMembersChanged;
+    if (MadeRareChoice(cluster(), since - Milliseconds(2), {RareChoice::kAntiEntropyAtOnce}))
+      return kRareChoiceMade;
     for (const NodeId node : members.Nodes()) {
       if (node == hop.from) continue;
       const Peer& peer = replica.peers[node];
-      if (!IsFresh(peer) || peer.helps_since.value_or(Now()) > *third_last) return;
+      if (!IsFresh(peer) || peer.helps_since.value_or(Now()) > since)
+        return "a member may be unable to list its objects";
     }
-    FailSend(hop, "runs anti-entropy ahead of its own inventory", message);
+    return nullptr;
   }
 
   const ShardOptions& settings_ = *cluster().options().shard;

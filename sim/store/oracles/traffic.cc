@@ -19,6 +19,7 @@
 #include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
@@ -105,6 +106,7 @@ class Traffic final : public Oracle {
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
+    tally().Judged();
     CountCopy(hop, message);
     if (const Message* request = cluster().RepliedTo(hop)) CheckReply(hop, *request, message);
   }
@@ -184,12 +186,12 @@ class LargeValues final : public Oracle {
 
   void OnStart(NodeId node) override { sent_.erase(node); }
 
+  // A replica loads its objects anew when the members change.
+  void OnMembers(NodeId node, ShardId, const Configuration&) override { sent_.erase(node); }
+
   void OnSend(const Hop& hop, const Message& message) override {
     const auto* paxos = std::get_if<PaxosMessage>(&message.body);
-    if (paxos == nullptr || may_evict_ || cluster().NewestOf(hop.shard).changed() ||
-        cluster().rare_choices_until() != Instant()) {
-      return;
-    }
+    if (paxos == nullptr) return;
     auto& sent = sent_[hop.from];
     if (paxos->accept_request.has_value()) {
       const size_t bytes = ValueBytes(paxos->accept_request->value);
@@ -203,6 +205,11 @@ class LargeValues final : public Oracle {
         found->second.ballot != paxos->chosen->ballot) {
       return;
     }
+    const bool may_be_evicted =
+        may_evict_ || MadeRareChoice(cluster(), found->second.at, {RareChoice::kEvictAtOnce});
+    if (!Judges(tally("large values"),
+                may_be_evicted ? "the object may have been evicted" : nullptr))
+      return;
     if (paxos->chosen->value == nullptr) return CheckNotice(hop, message, found->second);
     CheckRepair(hop, message, found->second);
   }

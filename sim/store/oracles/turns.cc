@@ -1,6 +1,6 @@
 // Oracle "writers take turns": how a replica must treat a write that waits while other replicas
 // write the same object (core/replica/requests/fairness.h). It checks writes of strings that have a
-// client's request id, while the members are the initial members and nothing fails.
+// client's request id, while the members stay the same and nothing fails.
 //
 // 1. A write does not expire while it waits, unless its replica has skipped an entry.
 // 2. A replica whose write is passed over for `resend_after` claims the next entry.
@@ -16,8 +16,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// Rule 3 is checked only in runs with up to this many objects. With more, a promise may wait for
-// the disk behind their records for longer than a claim lasts.
+// With more objects than this, a promise may wait for the disk behind their records for longer than
+// a claim lasts.
 constexpr size_t kBusyObjectsMax = 12;
 
 class TurnsRules final : public Oracle {
@@ -27,6 +27,10 @@ class TurnsRules final : public Oracle {
 
   void OnStart(NodeId node) override {
     for (auto& [name, object] : objects_) object.replicas.erase(node);
+  }
+
+  void OnMembers(NodeId, ShardId, const Configuration& members) override {
+    if (members.changed()) members_changed_at_ = Now();
   }
 
   void OnRequest(const ServedCall& call, const Request& request) override {
@@ -61,9 +65,9 @@ class TurnsRules final : public Oracle {
     const auto write = replica.writes.extract(call.ticket);
     replica.passed_over_at.reset();
     replica.claim.reset();
-    if (write.empty() || !write.mapped().must_not_expire || result.outcome != Outcome::kExpired)
-      return;
-    if (IsJudged(name, write.mapped().at))
+    if (write.empty() || !write.mapped().must_not_expire) return;
+    if (Judges(tally(), FindDisturbance(node, name, write.mapped().at)) &&
+        result.outcome == Outcome::kExpired)
       FailAt(node, name, "has seen every entry, but lets a write expire: " + result.reason);
   }
 
@@ -89,15 +93,25 @@ class TurnsRules final : public Oracle {
     }
     if (!replica.passed_over_at.has_value()) replica.passed_over_at = Now();
     const Instant since = *replica.passed_over_at;
-    if (replica.has_claimed || Now() - since < settings_.resend_after * 5 / 4) return;
+    if (Now() - since < settings_.resend_after * 5 / 4) return;
     cluster().AfterEvent([this, node, since, found, &replica] {
       // The write may have been chosen in an entry that the replica has skipped. Its result then
       // comes in this same event, and clears `passed_over_at`.
-      if (replica.has_claimed || !replica.passed_over_at.has_value()) return;
-      if (MayClaim(found->second) && IsJudged(found->first, since))
+      if (!replica.passed_over_at.has_value()) return;
+      if (Judges(tally("claims"), FindObstacle(node, found->first, since)) && !replica.has_claimed)
         FailAt(node, found->first,
                "has been passed over since " + ToString(since) + ", but claims no entry");
     });
+  }
+
+  // With many objects, a proposal counts from its ballot, and not only from its first message.
+  void OnBallot(ObservedReplica&, ObjectClaims& claims, EntryId entry, Ballot,
+                const Value*) override {
+    const auto found = objects_.find(cluster().oracles().ledger().objects()[claims.in_ledger].name);
+    if (found == objects_.end() || cluster().options().objects.size() <= kBusyObjectsMax) return;
+    Object& object = found->second;
+    if (object.proposed <= object.chosen) CheckOldestClaim(found->first, object);
+    object.proposed = std::max(object.proposed, entry);
   }
 
   void OnDeliver(const Hop& hop, const Message& message) override {
@@ -165,15 +179,21 @@ class TurnsRules final : public Oracle {
     bool has_elements = false;
   };
 
-  // A replica sends no claims while it copies elements or has a long backlog, so rules 2 and 3
-  // leave those cases out.
-  bool MayClaim(const Object& object) const {
-    return !object.has_elements && !HasSmallBacklog(settings_);
+  Exemption FindDisturbance(NodeId node, std::string_view object, Instant since) {
+    if (const Exemption disturbance = DisturbanceSince(cluster(), since)) return disturbance;
+    if (!members_changed_at_.has_value()) return nullptr;
+    const Shard* const shard = cluster().replica(node, object).shard();
+    const bool is_settled = *members_changed_at_ + cluster().bounds().healthy_for < since &&
+                            shard != nullptr && shard->has_taken_over();
+    return is_settled ? nullptr : kMembersChanged;
   }
 
-  bool IsJudged(std::string_view object, Instant since) {
-    return ConfigurationOfObject(cluster(), object) == ConfigurationId() &&
-           IsUndisturbedSince(cluster(), since);
+  // Returns the exemption from rules 2 and 3. A replica sends no claims while it copies elements or
+  // has a long backlog.
+  Exemption FindObstacle(NodeId node, const std::string& object, Instant since) {
+    if (objects_.at(object).has_elements) return "the replica may be copying the key's elements";
+    if (HasSmallBacklog(settings_)) return "the replica's backlog may be half full";
+    return FindDisturbance(node, object, since);
   }
 
   // Checks rule 3. Before it proposes, the claimant may have to learn the last entry, finish a read
@@ -183,8 +203,6 @@ class TurnsRules final : public Oracle {
     const LatencyModel& sync = cluster().options().disk.sync_latency;
     const Duration bound = LongestRoundTrip(cluster().options()) * 3 +
                            (sync.base + sync.jitter) * 48 + Milliseconds(5);
-    if (Now() - object.active_at <= bound || !MayClaim(object)) return;
-    if (cluster().options().objects.size() > kBusyObjectsMax) return;
     for (const auto& [node, replica] : object.replicas) {
       if (!replica.claim.has_value() || replica.writes.empty()) continue;
       // A claim that is older than every open write may belong to a forwarded write, whose end this
@@ -194,8 +212,8 @@ class TurnsRules final : public Oracle {
       const auto goes_first = [&, own = std::pair(replica.claim->since, node)](const auto& other) {
         return other.second.time >= from && std::pair(other.second.since, other.first) < own;
       };
-      if (Now() - from <= bound || std::ranges::any_of(replica.others, goes_first)) continue;
-      if (IsJudged(name, from))
+      if (std::ranges::any_of(replica.others, goes_first)) continue;
+      if (Judges(tally("oldest claim"), FindObstacle(node, name, from)) && Now() - from > bound)
         FailAt(node, name,
                "has the oldest claim, but has proposed nothing for " + ToString(Now() - from));
     }
@@ -209,6 +227,7 @@ class TurnsRules final : public Oracle {
   std::map<std::string, Object, std::less<>> objects_;
   // The sequence number of each client's last write.
   std::map<ClientId, uint64_t> sequences_;
+  std::optional<Instant> members_changed_at_;
 };
 STORE_ORACLE(TurnsRules, "writers take turns",
              "A write that waits for a busy object neither expires nor starves.");

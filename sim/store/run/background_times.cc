@@ -53,6 +53,10 @@ uint64_t LargestLog(ObservedCluster& cluster) {
 
 }  // namespace
 
+bool HasSlowRepair(const WorldOptions& options) {
+  return options.shard->anti_entropy_every >= kSlowRepairEvery;
+}
+
 Duration ExchangeTime(const WorldOptions& options) {
   const auto longest = [](const LatencyModel& model) { return model.base + model.jitter; };
   return (longest(options.link.latency) + options.between_regions) * 2 +

@@ -36,6 +36,13 @@ struct BackgroundTimes {
 
 BackgroundTimes BackgroundTimesOf(ObservedCluster& cluster);
 
+// A step of anti-entropy, scrubbing and comparing that comes this rarely does not help the clients
+// of a run. The same is true in a large store, where a round takes hours.
+inline constexpr Duration kSlowRepairEvery = Seconds(24);
+// Returns true if background repair is at least that slow. The run then makes its demands on reads
+// and writes before it waits for any repair.
+bool HasSlowRepair(const WorldOptions& options);
+
 // Returns the longest time of one round trip between two nodes and one sync, without faults.
 Duration ExchangeTime(const WorldOptions& options);
 

@@ -1,10 +1,11 @@
-// The optional last phases of a run, which follow once the replicas have converged: failover, idle
-// and repair. They test the work that a cluster does by itself, and that the clients of a run would
-// otherwise hide or never wait for.
+// The optional last phases of a run, which follow once the replicas have converged: final reads,
+// idle, repair and failover. They test the work that a cluster does by itself, and that the clients
+// of a run would otherwise hide or never wait for.
 #ifndef PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 
 #include "core/runtime/runtime.h"
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/promise.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario.h"
@@ -21,19 +22,24 @@ ORACLE_PROMISE(
     kRepairEndsName, "repair ends under load",
     "Damage that nobody reads is found and repaired in bounded time, even while clients write.");
 
-// Returns true if the failover, idle and repair phases can be run on `world`: no node runs another
+// Reads all keys of each object that clients have used, at one replica or at all of them, and adds
+// the reads to the history as operations of client 0. The run fails if a healthy replica cannot
+// read. REQUIRES: the faults are over, and the clients have stopped.
+void ReadAllKeys(World& world, const WorkloadSpec& spec, bool at_every_replica);
+
+// Returns null if the idle, repair and failover phases can be run on `world`: no node runs another
 // build in a separate process, the links lose nothing, and no node has damage that it may be unable
 // to repair.
-bool IsFitForEndPhases(World& world);
+Exemption FindObstacleToEndPhases(World& world);
 
-// Returns true if the cluster allows failover times to be measured: there are at least three fixed
-// members, links and disks have no jitter, and a round trip takes at most 4 ms.
+// Returns true if the cluster has at least three nodes, all in one region.
 bool SuitsFailoverPhase(const WorldOptions& options);
 
-// Measures how much longer a request takes just after a node has stopped without closing its
-// connections. The run fails if that is more than the round trips of the slower path.
-// REQUIRES: the clients have stopped.
-void RunFailoverPhase(World& world, StoreInjector& injector);
+// Measures in `cases` cases how much longer a request takes just after a node has stopped without
+// closing its connections. The run fails if that is more than the round trips of the slower path.
+// The phase restarts the nodes, and gives links and disks steady latencies while it lasts.
+// REQUIRES: the clients have stopped, and SuitsFailoverPhase.
+void RunFailoverPhase(World& world, StoreInjector& injector, int cases);
 
 // Leaves the cluster without load until it has finished its background work and is quiet
 // (sim/store/oracles/idle.h). The run fails if that exceeds a time limit derived from the settings.

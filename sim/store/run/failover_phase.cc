@@ -10,7 +10,11 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr int kCases = 10;
+// The phase uses latencies at which a round trip is long compared with the store's shortest
+// time-out, and a write to the log is short even if it begins a new segment.
+constexpr Duration kOneWayMin = Microseconds(1400), kOneWayMax = Microseconds(1800);
+constexpr Duration kSteadySync = Microseconds(10);
+constexpr Duration kLogWritesMax = Microseconds(400);
 // The nodes learn from this many requests how long an answer usually takes.
 constexpr int kWarmUpRequests = 24;
 // A case fails only if the failover is too slow in each of this many trials.
@@ -29,18 +33,30 @@ class FailoverPhase {
  public:
   FailoverPhase(World& world, StoreInjector& injector) : world_(world), injector_(injector) {}
 
-  void Run() {
-    for (int number = 0; number < kCases; ++number) Check(DrawCase(number));
+  void Run(int cases) {
+    SetLatencies({.latency = {one_way_, {}, {}, {}}, .loss = {}, .duplicate = {}, .reorder = {}},
+                 {kSteadySync, {}, {}, {}});
+    for (int number = 0; number < cases; ++number) Check(DrawCase(number));
+    SetLatencies(world_.options().link, world_.options().disk.sync_latency);
   }
 
  private:
+  void SetLatencies(const LinkOptions& links, const LatencyModel& sync) {
+    injector_.Inject({.at = world_.now(), .kind = faults::kLinks, .links = links});
+    DiskOptions disk = world_.options().disk;
+    disk.sync_latency = sync;
+    for (const NodeId node : world_.nodes()) world_.SetDisk(node, disk);
+  }
+
   FailoverCase DrawCase(int number) {
     FailoverCase drawn;
-    drawn.key = "failover:" + std::to_string(number);
+    drawn.key = "failover:" + std::to_string(random_.Below(100)) + ":" + std::to_string(number);
     const std::vector<NodeId> holders = world_.HoldersOf(drawn.key);
     drawn.dead = holders[random_.Below(holders.size())];
     std::vector<NodeId> others = world_.nodes();
-    std::erase(others, drawn.dead);
+    const Configuration& members = world_.NewestOf(world_.placement().ShardOfObject(drawn.key));
+    std::erase_if(others,
+                  [&](NodeId node) { return node == drawn.dead || members.WasRemoved(node); });
     drawn.asked = others[random_.Below(others.size())];
     drawn.writer = random_.Below(4) == 0 ? drawn.asked : drawn.dead;
     drawn.writes = random_.Below(2) == 0;
@@ -52,18 +68,26 @@ class FailoverPhase {
   // and one to prepare or to reach a second replica. The store never times out in less than a
   // millisecond.
   Duration DelayMax(const FailoverCase& one) {
-    const Duration round_trip = world_.options().link.latency.base * 2;
-    const LatencyModel& sync = world_.options().disk.sync_latency;
+    const Duration round_trip = one_way_ * 2;
     if (!one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) > 0)
       return round_trip * 5 / 4;
-    return round_trip * 2 + Milliseconds(1) + (sync.base + sync.jitter) * 4;
+    return round_trip * 2 + Milliseconds(1) + kLogWritesMax;
   }
 
   void Check(const FailoverCase& one) {
+    paxsim::Tally& tally = world_.judge().tally(kFailoverName);
+    // A replica does not repeat a write whose token is far from its own time.
+    const bool needs_token =
+        one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) == 0;
+    if (tally.ExemptIf(needs_token && world_.clocks_were_wrong(),
+                       "a forwarded write meets wrong clocks"))
+      return;
     Duration delay;
     for (int trial = 0; trial < kTrials; ++trial) {
+      RestartAll();
+      if (tally.ExemptIf(!CanVote(one), "a replica has found damage at its restart")) return;
       delay = MeasureDelay(one);
-      if (delay <= DelayMax(one)) return;
+      if (delay <= DelayMax(one)) return tally.Judged();
     }
     world_.Abort(kFailoverName, std::string(one.writes ? "a write" : "a read") + " at n" +
                                     ToString(one.asked) + " takes " + ToString(delay) +
@@ -71,12 +95,22 @@ class FailoverPhase {
                                     ToString(DelayMax(one)) + " are allowed");
   }
 
-  // Returns how much longer the request takes when a node has stopped.
-  // All nodes restart first, so that no earlier fault affects their round-trip estimates.
-  Duration MeasureDelay(const FailoverCase& one) {
+  // After the restart, no earlier fault affects the nodes' estimates of round trips.
+  void RestartAll() {
     for (const NodeId node : world_.nodes()) Inject(faults::kKillProcess, node);
     for (const NodeId node : world_.nodes()) Inject(faults::kRestart, node);
     world_.RunFor(random_.Between(Seconds(1), Seconds(2)));
+  }
+
+  bool CanVote(const FailoverCase& one) {
+    return std::ranges::all_of(world_.HoldersOf(one.key), [&](NodeId node) {
+      const ObservedReplica& holder = world_.replica(node, one.key);
+      return holder.IsUnharmed() || HasAllVotes(holder);
+    });
+  }
+
+  // Returns how much longer the request takes when a node has stopped.
+  Duration MeasureDelay(const FailoverCase& one) {
     Duration usual;
     for (int i = 0; i < kWarmUpRequests; ++i) {
       Time(one.writer, one.key, /*writes=*/true);
@@ -89,24 +123,24 @@ class FailoverPhase {
     return took - usual;
   }
 
-  // Returns how long the node takes to answer a request. The oracle "all requests end" bounds this
-  // time.
+  // Returns how long the node takes to carry out a request, or the time limit of requests if it
+  // does not.
   Duration Time(NodeId node, const std::string& key, bool writes) {
     std::vector<std::string> words = {writes ? "SET" : "GET", key};
     if (writes) words.push_back("value");
     Request request;
     request.object = key;
     request.commands.push_back(std::get<model::Command>(model::ParseCommand(std::move(words))));
-    const auto took = std::make_shared<std::optional<Duration>>();
-    world_.HostOf(node, key).Submit(std::move(request),
-                                    [took, world = &world_, began = world_.now()](const Result&) {
-                                      *took = world->now() - began;
-                                    });
-    for (bool had_answer = false; !had_answer;) {
-      had_answer = took->has_value();
-      world_.RunFor(kRestAfterRequest);
-    }
-    return **took;
+    const Duration limit = RequestBoundOf(world_.options());
+    ReplicaHost& host = world_.HostOf(node, key);
+    if (!host.serves()) return limit;
+    const Instant began = world_.now();
+    const auto outcome = std::make_shared<std::optional<Outcome>>();
+    host.Submit(std::move(request), [outcome](const Result& result) { *outcome = result.outcome; });
+    world_.RunUntil([&] { return outcome->has_value(); }, limit);
+    const Duration took = *outcome == Outcome::kOk ? world_.now() - began : limit;
+    world_.RunFor(kRestAfterRequest);
+    return took;
   }
 
   void Inject(FaultKind kind, NodeId node) {
@@ -116,18 +150,17 @@ class FailoverPhase {
   World& world_;
   StoreInjector& injector_;
   RandomStream random_{SubSeed(world_.seed(), "failover phase"), nullptr};
+  const Duration one_way_ = random_.Between(kOneWayMin, kOneWayMax);
 };
 
 }  // namespace
 
 bool SuitsFailoverPhase(const WorldOptions& options) {
-  const LatencyModel& link = options.link.latency;
-  return options.nodes >= 3 && options.initial_members == 0 && link.jitter == Duration() &&
-         link.base <= Milliseconds(2) && options.disk.sync_latency.jitter == Duration();
+  return options.nodes >= 3 && options.between_regions == Duration();
 }
 
-void RunFailoverPhase(World& world, StoreInjector& injector) {
-  if (SuitsFailoverPhase(world.options())) FailoverPhase(world, injector).Run();
+void RunFailoverPhase(World& world, StoreInjector& injector, int cases) {
+  FailoverPhase(world, injector).Run(cases);
 }
 
 }  // namespace paxosstore::sim

@@ -139,10 +139,13 @@ Duration IdleTimeMax(World& world) {
 
 }  // namespace
 
-bool IsFitForEndPhases(World& world) {
-  return world.options().guests == nullptr && world.options().link.loss.numerator == 0 &&
-         world.majority_undamaged() &&
-         std::ranges::all_of(world.nodes(), [&](NodeId node) { return world.undamaged(node); });
+Exemption FindObstacleToEndPhases(World& world) {
+  if (world.options().guests != nullptr) return kOtherBuild;
+  if (world.options().link.loss.numerator != 0) return kLossyLinks;
+  if (!world.majority_undamaged()) return kMajorityDamaged;
+  const auto is_undamaged = [&](NodeId node) { return world.undamaged(node); };
+  return std::ranges::all_of(world.nodes(), is_undamaged) ? nullptr
+                                                          : "a disk is damaged, and repair is off";
 }
 
 void RunIdlePhase(World& world) {

@@ -14,6 +14,7 @@
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/procedures.h"
 #include "sim/store/oracles/convergence.h"
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/faults/store_injector.h"
@@ -65,6 +66,7 @@ constexpr char kProgressName[] = "progress after healing";
 constexpr Duration kFoundingEndsAfter = Milliseconds(300);
 // Each step of a procedure has a limit of its own. This one ends a procedure that never stops.
 constexpr Duration kProceduresMax = Seconds(600);
+constexpr int kSlowRepairStepsMax = 16;
 constexpr Duration kPollEvery = Milliseconds(10);
 
 NodePrograms& InstalledPrograms() {
@@ -81,7 +83,6 @@ class NodeRun final : public ScenarioRun {
   void Start() override;
   Duration BeginGrace(Duration grace) override {
     cuts_.Heal();
-    if (buggifies()) cluster_.replicas().SetRareChoicesUntil(cluster_.now());
     return grace;
   }
   bool HasRecovered() override { return !desk_.Unfinished().has_value(); }
@@ -90,11 +91,7 @@ class NodeRun final : public ScenarioRun {
   bool HasAnswers(uint32_t count) override {
     return clients_->counters().ok >= answered_before_calm_ + count * scenario_.workload.clients;
   }
-  void Stop() override {
-    clients_->Stop();
-    AwaitClients();
-    Converge();
-  }
+  void Stop() override;
   void AddPhases() override;
   ClientCounters client_counters() override {
     return clients_ == nullptr ? ClientCounters() : clients_->counters();
@@ -115,6 +112,7 @@ class NodeRun final : public ScenarioRun {
   void Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending);
   void AwaitProcedures();
   void AwaitClients();
+  void AwaitHealth();
   void Converge();
 
   NodeCluster cluster_;
@@ -213,29 +211,49 @@ void NodeRun::Converge() {
   NodeReplicas& replicas = cluster_.replicas();
   const Duration limit =
       std::max(scenario_.convergence_max, BackgroundTimesOf(replicas).Convergence());
-  cluster_.Await(kConvergenceName, limit, Milliseconds(250),
-                 [&] { return replicas.FindDivergence().value_or(""); });
+  cluster_.Await(kConvergenceName, limit, Milliseconds(250), [&] {
+    return replicas.FindDivergence(&judge().tally(kConvergenceName)).value_or("");
+  });
 }
 
 void NodeRun::Start() {
   // With a short time-out, load alone can make the outcome of a request unknown.
   const bool is_impatient = scenario_.world.shard->request_timeout < ShardOptions().request_timeout;
   if (buggifies() || is_impatient) cluster_.status().DisturbByFault();
-  if (buggifies()) cluster_.replicas().SetRareChoicesUntil(Health::kForEver);
+  cluster_.replicas().set_buggify(cluster_.buggify());
   cluster_.Start(client_machine_.id());
   desk_.Begin("the founding", /*exclusive=*/false, [this] { AwaitFounding(); });
 }
 
-// Lets the operator finish, and waits until `paxosctl health` reports no problem.
-void NodeRun::Pause(Instant) {
-  clients_->Pause();
-  AwaitProcedures();
+// Waits until `paxosctl health` reports no problem.
+void NodeRun::AwaitHealth() {
   desk_.Begin("the wait for a healthy cluster", /*exclusive=*/true, [this] {
+    // With slow repair the health changes only at its steps, so asking more often would waste
+    // events.
+    for (int step = 0; HasSlowRepair(scenario_.world) && step < kSlowRepairStepsMax; ++step) {
+      if (RunHealth(desk_).code == 0) return;
+      desk_.Sleep(kSlowRepairEvery);
+    }
     if (AwaitHealthy(desk_, scenario_.convergence_max)) return;
     judge().Fail(kProgressName,
                  "the cluster does not become healthy: " + Describe(RunHealth(desk_)));
   });
   AwaitProcedures();
+}
+
+// Lets the operator finish and the cluster recover. With slow repair the nodes only get time to
+// connect, unless one has lost its votes, which only background work restores completely.
+void NodeRun::Pause(Instant) {
+  clients_->Pause();
+  AwaitProcedures();
+  ObservedCluster& replicas = cluster_.replicas();
+  bool needs_repair = !HasSlowRepair(scenario_.world);
+  if (!needs_repair) cluster_.RunTo(replicas.ConnectedFrom(NodeId(1)));
+  for (const ShardId shard : replicas.shards()) {
+    for (const NodeId node : replicas.MembersOf(shard))
+      needs_repair = needs_repair || !HasAllVotes(replicas.replica(node, shard));
+  }
+  if (needs_repair) AwaitHealth();
   // A retransmission or a time-out from the fault phase may still be under way.
   if (!cluster_.status().FaultFreeSince(cluster_.now())) cluster_.RunFor(scenario_.grace);
 }
@@ -244,6 +262,18 @@ void NodeRun::ExpectAnswers() {
   cluster_.status().EndDisturbance();
   clients_->ExpectAnswers();
   answered_before_calm_ = clients_->counters().ok;
+}
+
+void NodeRun::Stop() {
+  clients_->Stop();
+  AwaitClients();
+  if (HasSlowRepair(scenario_.world)) {
+    // The oracle "entries spread by themselves" judges the last writes before reads repair them.
+    cluster_.RunFor(SpreadBoundOf(scenario_.world) + ObservedReplica::kTickEvery);
+    clients_->ReadAllKeys();
+    AwaitClients();
+  }
+  Converge();
 }
 
 void NodeRun::AddPhases() {

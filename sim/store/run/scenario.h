@@ -83,7 +83,7 @@ struct Scenario {
   // this budget (Options::event_budget). 0 means that the phases have their full lengths.
   uint64_t event_budget = 0;
   // Whether the run ends with a phase that measures the delay of requests after a node stops. The
-  // phases of `idle` and `repair` may follow it, in this order (end_phases.h).
+  // phases of `idle` and `repair` come before it, in this order (end_phases.h).
   bool failover = false;
   bool idle = false;
   RepairSpec repair;

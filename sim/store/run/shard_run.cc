@@ -6,8 +6,10 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/clients/client_pool.h"
+#include "sim/store/clients/oracle_names.h"
 #include "sim/store/oracles/budgets.h"
 #include "sim/store/oracles/convergence.h"
+#include "sim/store/oracles/idle.h"
 #include "sim/store/oracles/probe/power_cut_probe.h"
 #include "sim/store/oracles/right_to_stall.h"
 #include "sim/store/run/background_times.h"
@@ -22,6 +24,8 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr Duration kConvergenceStep = Milliseconds(250);
+// The number of cases of the failover phase. A run with an event budget has only one.
+constexpr int kFailoverCases = 10;
 
 class ShardRun final : public ScenarioRun {
  public:
@@ -45,11 +49,13 @@ class ShardRun final : public ScenarioRun {
         if (options_.hear) options_.hear(world_.now(), heard);
       });
     }
-    if (buggifies()) world_.SetRareChoicesUntil(Health::kForEver);
   }
 
  private:
-  void Start() override { clients_.Begin(); }
+  void Start() override {
+    world_.set_buggify(world_.Sim::buggify());
+    clients_.Begin();
+  }
   Duration BeginGrace(Duration grace) override;
   void Pause(Instant end) override {
     clients_.PauseUntil(end);
@@ -58,11 +64,7 @@ class ShardRun final : public ScenarioRun {
   void ExpectAnswers() override;
   bool HasAnswers(uint32_t count) override { return clients_.AllProgressed(count); }
   void CheckProgress() override;
-  void Stop() override {
-    clients_.Stop();
-    Converge();
-    has_converged_ = true;
-  }
+  void Stop() override;
   void AddPhases() override;
   ClientCounters client_counters() override { return clients_.counters(); }
   void AddCounters(RunReport* report) override;
@@ -83,14 +85,13 @@ class ShardRun final : public ScenarioRun {
   ClientPool clients_;
   // The number of messages that had been sent when the faults and the buggify points were stopped.
   std::optional<uint64_t> messages_at_healing_;
-  // The counters at the start of the calm phase, or nullopt if the store need not make progress.
-  std::optional<ClientCounters> before_calm_;
+  ClientCounters before_calm_;  // the counters at the start of the calm phase
+  bool expects_answers_ = false;
   bool has_converged_ = false;
 };
 
 Duration ShardRun::BeginGrace(Duration grace) {
   cuts_.Heal();
-  if (buggifies()) world_.SetRareChoicesUntil(world_.now());
   messages_at_healing_ = world_.network().total().sent;
   // A link is down until its connection has been made again, which may outlast a short grace
   // period.
@@ -104,20 +105,38 @@ Duration ShardRun::BeginGrace(Duration grace) {
 }
 
 void ShardRun::ExpectAnswers() {
-  // If too few disks are undamaged, the store only promises not to be wrong.
-  if (world_.majority_undamaged()) {
-    clients_.ExpectAnswers();
-    before_calm_ = clients_.counters();
-  }
+  // If too few disks are undamaged, the store only promises not to be wrong. The final reads
+  // then judge the keys that have survived.
+  expects_answers_ = world_.majority_undamaged();
+  if (expects_answers_) clients_.ExpectAnswers();
+  before_calm_ = clients_.counters();
   clients_.ResetProgress();
 }
 
 void ShardRun::CheckProgress() {
   const ClientCounters& after = clients_.counters();
-  if (before_calm_ && after.not_done > before_calm_->not_done && after.ok == before_calm_->ok) {
-    judge().Fail("progress after healing",
-                 "every operation is refused, although " + WhoCouldVote(world_.Abilities()));
+  const uint64_t answered = after.ok - before_calm_.ok,
+                 refused = after.not_done - before_calm_.not_done;
+  paxsim::Tally& tally = judge().tally(resp::kClientsProgressName);
+  if (!expects_answers_) return tally.Exempt(kMajorityDamaged, answered + refused);
+  tally.Judged(answered + refused);
+  if (refused > 0 && answered == 0) {
+    judge().Fail(resp::kClientsProgressName, "every operation is refused, although " +
+                                                 WhoCouldVote(world_.Abilities(world_.nodes())));
   }
+}
+
+void ShardRun::Stop() {
+  clients_.Stop();
+  if (HasSlowRepair(world_.options())) {
+    // The oracle "entries spread by themselves" judges the last writes before reads repair them.
+    world_.RunFor(SpreadBoundOf(world_.options()) + ObservedReplica::kTickEvery);
+    ReadAllKeys(world_, scenario_.workload, /*at_every_replica=*/true);
+  }
+  Converge();
+  has_converged_ = true;
+  if (MemberChanges() > 0)
+    Judges(judge().tally(kChangesEndName), HasLostMajority() ? kMajorityDamaged : nullptr);
 }
 
 uint64_t ShardRun::MemberChanges() {
@@ -144,7 +163,7 @@ void ShardRun::Converge() {
     difference = injector_.FindUnfinishedChange();
     if (difference.has_value()) continue;
     oracle = kConvergenceName;
-    difference = world_.FindDivergence();
+    difference = world_.FindDivergence(&judge().tally(kConvergenceName));
     if (!difference.has_value()) {
       oracle = "all requests end";
       difference = world_.FindOpenRequest();
@@ -162,7 +181,7 @@ void ShardRun::CheckHistory() {
   CheckLinearizability();
 }
 
-// Buggify points may repeat any message and retry at once, so the messages and rounds that they may
+// Some buggify points repeat messages or retry at once, so the messages and rounds that they may
 // have caused do not count.
 void ShardRun::CheckBudgets() {
   const WorldOptions& options = world_.options();
@@ -176,30 +195,49 @@ void ShardRun::CheckBudgets() {
   spent.backoff = options.shard->backoff;
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
-  spent.messages = sent - (buggifies() ? messages_at_healing_.value_or(sent) : 0);
-  if (!buggifies()) spent.highest_round = HighestRound(world_.oracles().ledger());
+  using enum RareChoice;
+  const bool has_hurried =
+      MadeRareChoice(world_, Instant(), {kNoBackoff, kCompeteAtOnce, kResendAtOnce});
+  const bool has_repeated =
+      has_hurried || MadeRareChoice(world_, Instant(),
+                                    {kAntiEntropyAtOnce, kHurryForOne, kTinyPieces,
+                                     kNoEntriesToGive, kRefuseEarly});
+  spent.messages = sent - (has_repeated ? messages_at_healing_.value_or(sent) : 0);
+  judge().tally(kBudgetsName).Judged(spent.messages);
+  if (has_repeated) judge().tally(kBudgetsName).Exempt(kRareChoiceMade, sent - spent.messages);
+  if (Judges(judge().tally(std::string(kBudgetsName) + ": ballots"),
+             has_hurried ? kRareChoiceMade : nullptr))
+    spent.highest_round = HighestRound(world_.oracles().ledger());
   spent.resident_beyond = world_.resident_beyond();
   const std::optional<std::string> over = OverBudget(spent);
   if (over.has_value()) judge().Fail(kBudgetsName, *over);
 }
 
 void ShardRun::EndPhases() {
-  if (!IsFitForEndPhases(world_)) return;
-  if (scenario_.failover) {
-    RunFailoverPhase(world_, injector_);
+  const Exemption obstacle = FindObstacleToEndPhases(world_);
+  const auto can_run = [&](const char* oracle) {
+    if (obstacle != nullptr) judge().tally(oracle).Exempt(obstacle);
+    return obstacle == nullptr;
+  };
+  if (scenario_.idle) {
+    Judges(judge().tally(kBackgroundWorkEndsName), obstacle);
+    if (Judges(judge().tally(kIdleName), obstacle)) RunIdlePhase(world_);
+    if (scenario_.repair.damage != RepairSpec::Damage::kNone && can_run(kRepairEndsName)) {
+      RunRepairPhase(world_, injector_, scenario_.repair);
+      Converge();
+    }
+  }
+  // This phase comes last, because its restarts would hide what the others look for.
+  if (scenario_.failover && SuitsFailoverPhase(world_.options()) && can_run(kFailoverName)) {
+    RunFailoverPhase(world_, injector_, scenario_.event_budget > 0 ? 1 : kFailoverCases);
     Converge();
   }
-  if (!scenario_.idle) return;
-  RunIdlePhase(world_);
-  if (scenario_.repair.damage == RepairSpec::Damage::kNone) return;
-  RunRepairPhase(world_, injector_, scenario_.repair);
-  Converge();
 }
 
 void ShardRun::AddPhases() {
   world_.Then([this] {
-    if (scenario_.workload.final_reads && world_.majority_undamaged())
-      ReadAllKeys(&world_, scenario_.workload);
+    if (scenario_.workload.final_reads)
+      ReadAllKeys(world_, scenario_.workload, /*at_every_replica=*/false);
   });
   world_.ThenCheck([this] { CheckHistory(); });
   world_.ThenCheck([this] { CheckBudgets(); });

@@ -8,6 +8,7 @@
 
 #include "core/replica/context/shard_options.h"
 #include "sim/store/run/background_times.h"
+#include "sim/store/run/end_phases.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -40,6 +41,7 @@ constexpr SwarmPart kSwarmParts[] = {
     {"swarm tls", DrawTls, Level::kNodes},
     {"swarm bundles", DrawBundles},
     {"swarm single objects", DrawSingleObjects, Level::kNodes},
+    {"swarm slow repair", DrawSlowRepair},
 };
 
 }  // namespace
@@ -56,7 +58,7 @@ Scenario DrawSwarm(const Scenario& scenario, uint64_t seed) {
   return drawn;
 }
 
-// A swarm draws whether a run has an idle phase and a repair phase (end_phases.h).
+// A swarm draws whether a run has an idle, a repair and a failover phase (end_phases.h).
 
 namespace {
 
@@ -112,6 +114,9 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   const bool changes = world.initial_members > 0 && random.Below(3) == 0;
   scenario->repair.damage =
       changes ? RepairSpec::Damage::kMemberChange : kDamages[random.Below(std::size(kDamages))];
+  // The restarts of the failover phase could bring a wrong element back before its repair is
+  // durable.
+  if (scenario->repair.damage == RepairSpec::Damage::kWrongElement) scenario->failover = false;
   world.shard->repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
   // A scrubber that reads only a few bytes in each step would also need a much longer phase.
   if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
@@ -130,6 +135,8 @@ void DrawEndPhases(RandomStream& random, Scenario* scenario) {
   ShardOptions& shard = *scenario->world.shard;
   // The reply to a digest or to a page of an inventory counts only until the next step begins.
   shard.anti_entropy_every = std::max(shard.anti_entropy_every, ExchangeTime(scenario->world) * 2);
+  scenario->failover =
+      (random.Below(3) != 0 || scenario->failover) && SuitsFailoverPhase(scenario->world);
   if (scenario->idle) return;  // The focus of the run has chosen its phases.
   const uint32_t per_step = std::min(shard.anti_entropy_objects, shard.scrub_objects);
   if (random.Below(3) == 0 || scenario->workload.objects > uint64_t{per_step} * kRoundStepsMax)
@@ -139,6 +146,27 @@ void DrawEndPhases(RandomStream& random, Scenario* scenario) {
   const bool can_repair = world.store.repair && world.nodes > 1 && !world.majority_may_be_lost;
   if (can_repair && random.Below(SuitsNewKeys(*scenario) ? 2 : 4) == 0)
     DrawRepairPhase(random, scenario);
+}
+
+void DrawSlowRepair(RandomStream& random, Scenario* scenario) {
+  if (random.Below(5) != 0 || scenario->repair.damage != RepairSpec::Damage::kNone) return;
+  ShardOptions& shard = *scenario->world.shard;
+  const ShardOptions usual;
+  shard.anti_entropy_every = kSlowRepairEvery;
+  // The run has to wait for whole rounds in the end, so each must take few steps.
+  shard.anti_entropy_objects = usual.anti_entropy_objects;
+  shard.scrub_objects = usual.scrub_objects;
+  shard.compare_bytes = usual.compare_bytes;
+  scenario->idle = false;
+  if (scenario->level == Level::kShards) return;
+  // The operator waits for `paxosctl health`, which demands a round of anti-entropy.
+  for (const char* family : {"procedures", "mistakes", "member_changes", "competing_changes",
+                             "planned_stops", "wipes", "rollbacks"}) {
+    scenario->faults[family].every = {};
+  }
+  std::erase_if(scenario->events, [](const Fault& fault) {
+    return fault.kind == faults::kProcedure || fault.kind == faults::kMistake;
+  });
 }
 
 }  // namespace paxosstore::sim

@@ -36,6 +36,8 @@ void DrawSingleObjects(RandomStream& random, Scenario* scenario);
 // Draws the limit on the items of a bundle, and whether one node is too old for bundles. It gives
 // some runs of whole nodes long pipelines.
 void DrawBundles(RandomStream& random, Scenario* scenario);
+// Gives a fifth of the runs background repair that is too slow to hide a bug (HasSlowRepair).
+void DrawSlowRepair(RandomStream& random, Scenario* scenario);
 
 }  // namespace paxosstore::sim
 

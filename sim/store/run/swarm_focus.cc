@@ -13,11 +13,10 @@ struct Focus {
 };
 
 constexpr Focus kFocuses[] = {
-    {10, DrawQuietRun},
+    {12, DrawQuietRun},
     {5, DrawPacedRun},
     {5, DrawContendedRun},
     {5, DrawForwardingRun},
-    {2, DrawFailoverRun},
     {5, DrawPlannedChangesRun},
     {4, DrawInterruptedChangesRun},
     {2, DrawWaitersRun},

@@ -26,7 +26,6 @@ void DrawContendedRun(RandomStream& random, Scenario* scenario);
 // These functions change the scenario to stress request forwarding, failover or membership changes.
 // Defined in swarm_focus_members.cc.
 void DrawForwardingRun(RandomStream& random, Scenario* scenario);
-void DrawFailoverRun(RandomStream& random, Scenario* scenario);
 void DrawPlannedChangesRun(RandomStream& random, Scenario* scenario);
 void DrawInterruptedChangesRun(RandomStream& random, Scenario* scenario);
 

@@ -1,4 +1,4 @@
-// These functions turn a randomly drawn scenario into one that stresses forwarding, failover or
+// These functions turn a randomly drawn scenario into one that stresses forwarding or
 // membership changes. See swarm_focus.h.
 #include <algorithm>
 
@@ -61,19 +61,6 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
   workload.sizes.value_bytes = std::max(workload.sizes.value_bytes, 4096u);
   workload.sizes.elements = Sizes().elements;
   *scenario->world.shard = {.request_timeout = Milliseconds(400)};
-}
-
-// The links are so steady that the cost of a failover can be measured in round trips.
-void DrawFailoverRun(RandomStream& random, Scenario* scenario) {
-  constexpr uint32_t kNodes[] = {3, 5, 6, 6};
-  SetShape(scenario, kNodes[random.Below(std::size(kNodes))]);
-  WorldOptions& world = scenario->world;
-  *world.shard = {};
-  world.store = {.segment_bytes = 64 << 10, .repair = true};
-  world.link.latency = {random.Between(Microseconds(1400), Milliseconds(2)), {}, {}, {}};
-  world.disk.sync_latency = {Microseconds(100), {}, {}, {}};
-  scenario->fault_time = Milliseconds(300);
-  scenario->failover = true;
 }
 
 // Slots move and nodes are stopped while nothing fails, so clients must notice nothing.

@@ -56,11 +56,18 @@ void PlannedStops::Poll(NodeId node) {
   Stopping& stop = stops_[node];
   const std::vector<ShardId> shards = world_->shards();
   const bool is_drained = stop.shards_drained == shards.size();
-  const auto has_changed = [this](ShardId shard) { return world_->NewestOf(shard).changed(); };
+  const auto has_left = [&](ShardId shard) {
+    return world_->NewestOf(shard).changed() &&
+           std::ranges::any_of(
+               world_->replica(node, shard).book().configurations(),
+               [node](const Configuration& one) { return one.Find(node) == nullptr; });
+  };
   if (is_drained || world_->now() - stop.since > StopBound(world_->options())) {
     // A replica that is given away while it drains never reports that it has drained.
-    if (!is_drained && IsFaultFreeSince(*world_, stop.since) &&
-        std::ranges::none_of(shards, has_changed)) {
+    Exemption exemption = std::ranges::any_of(shards, has_left) ? kMembersChanged : nullptr;
+    if (!IsFaultFreeSince(*world_, stop.since)) exemption = kRecentFault;
+    if (Judges(world_->judge().tally(std::string(kPlannedChangesName) + ": stops"), exemption) &&
+        !is_drained) {
       world_->judge().Fail(
           kPlannedChangesName,
           "node " + ToString(node) + " has been stopping since " + ToString(stop.since) +
@@ -89,10 +96,12 @@ void PlannedStops::Poll(NodeId node) {
 // reason its result gives.
 void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Result& result,
                          const Operation& operation) {
+  Exemption exemption = IsFaultFreeSince(world, arrived) ? nullptr : kRecentFault;
+  if (exemption == nullptr && world.now() - arrived > world.options().shard->request_timeout / 2)
+    exemption = "the request has run out of time";
+  if (!Judges(world.judge().tally(kPlannedChangesName), exemption)) return;
   if (result.outcome != Outcome::kUnknown) return;
   if (result.reason != kGivenAway && result.reason != kShuttingDown) return;
-  if (world.now() - arrived > world.options().shard->request_timeout / 2) return;
-  if (!IsFaultFreeSince(world, arrived)) return;
   world.judge().Fail(kPlannedChangesName, "node " + ToString(node) +
                                               " does not know the outcome of a request of " +
                                               ToString(arrived) + ", because " + result.reason +

@@ -118,9 +118,9 @@ void World::Resume(NodeId node) {
   health().EndFault(node, NodeFault::kPaused, network_.ConnectedFrom(node));
 }
 
-std::vector<ReplicaAbility> World::Abilities() const {
+std::vector<ReplicaAbility> World::Abilities(const std::vector<NodeId>& replicas) const {
   std::vector<ReplicaAbility> abilities;
-  for (const NodeId node : nodes()) {
+  for (const NodeId node : replicas) {
     Ability ability = Ability::kVotes;
     if (paused(node)) ability = Ability::kPaused;
     if (!running(node)) ability = Ability::kDown;

@@ -45,9 +45,8 @@ class World : public paxsim::Sim, public ObservedCluster {
   void SetDrift(NodeId node, PartsPerMillion drift) override;
   void JumpWall(NodeId node, Duration by) override;
 
-  // Returns for each node whether it is able to vote, or else why not. This assumes that each node
-  // has a replica of every object.
-  std::vector<ReplicaAbility> Abilities() const;
+  // Returns for each of `replicas` whether it is able to vote, or else why not.
+  std::vector<ReplicaAbility> Abilities(const std::vector<NodeId>& replicas) const;
 
   // --- Observing ---
   //

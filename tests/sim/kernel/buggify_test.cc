@@ -26,10 +26,14 @@ class BuggifyTest : public testing::Test {
 
 TEST_F(BuggifyTest, AnUnlistedPointFiresAndIsCountedUntilStop) {
   Buggify buggify(7, {1, 1}, &decisions_, &queue_, kListedPoints);
+  EXPECT_FALSE(buggify.HasFired(kUnlistedPoint, Instant()));
   const auto fired = static_cast<uint64_t>(std::ranges::count(Visit(kUnlistedPoint), true));
   EXPECT_GT(fired, 0u);
   EXPECT_LT(fired, 4096u);
   EXPECT_EQ(buggify.counts(), (Counts{{"Unlisted", fired}}));
+  EXPECT_TRUE(buggify.HasFired(kUnlistedPoint, Instant()));
+  EXPECT_FALSE(buggify.HasFired(kUnlistedPoint, Instant() + Nanoseconds(1)));
+  EXPECT_FALSE(buggify.HasFired(BuggifyPoint("Listed"), Instant()));
   buggify.Stop();
   EXPECT_FALSE(buggify.MayFire(kUnlistedPoint));
   EXPECT_EQ(std::ranges::count(Visit(kUnlistedPoint), true), 0);

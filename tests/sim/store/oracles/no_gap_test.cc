@@ -150,6 +150,26 @@ TEST_F(IdleTest, ARequestMayNotWaitForATimeOut) {
   EXPECT_TRUE(judge.failed());
 }
 
+TEST_F(IdleTest, APipelinedRequestMayWaitOnlyForTheEarlierOnes) {
+  Request request = Get();
+  request.connection = 1;
+  std::vector<ServedCall> calls;
+  for (int i = 0; i < 4; ++i) calls.push_back(cluster.Begin(request, At(1000)));
+  for (int i = 0; i < 3; ++i) cluster.End(calls[i], kDone, At(1030 + 30 * i));
+  EXPECT_FALSE(judge.failed());
+  cluster.End(calls[3], kDone, At(1150));
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(IdleTest, EachRequestIsCountedAsJudgedOrExempt) {
+  cluster.End(cluster.Begin(Get(), At(1000)), kDone, At(1001));
+  Request blocking = Of({"blpop", "k", "0"});
+  blocking.waiter = 1;
+  cluster.End(cluster.Begin(blocking, At(2000)), kDone, At(3000));
+  EXPECT_EQ(judge.tally("no gap: tight bound").judged, 1u);
+  EXPECT_EQ(judge.tally("no gap: tight bound").cases(), 3u);
+}
+
 TEST_F(IdleTest, AFailedReplicaMayCostTwoTimeOuts) {
   health.BeginFault(NodeId(3), NodeFault::kDown);
   cluster.End(cluster.Begin(Get(), At(1000)), kDone, At(1150));

@@ -34,6 +34,17 @@ class RequestsEndTest : public testing::Test {
   Judge& judge_ = requests_.judge();
 };
 
+TEST_F(RequestsEndTest, ABlockedRequestDoesNotExcuseOneForAnotherObject) {
+  const ServedCall blocked{&requests_[NodeId(1)], /*ticket=*/0, "queue", At(0), Seconds(3600)};
+  requests_.oracles().Notify<&Oracle::OnRequest>(blocked, Request());
+  requests_.Begin(At(0), "queue");
+  requests_.Tick(At(10));
+  EXPECT_FALSE(judge_.failed());
+  requests_.Begin(At(10), "other");
+  requests_.Tick(At(20));
+  EXPECT_TRUE(judge_.failed());
+}
+
 TEST_F(RequestsEndTest, AcceptsAnAnswerInTime) {
   const ServedCall first = requests_.Begin(At(0));
   const ServedCall second = requests_.Begin(At(4));

@@ -89,8 +89,6 @@ TEST_F(EndPhases, ALostDiskIsRestoredWhileKeysAreCreated) {
 }
 
 TEST_F(EndPhases, AFailoverTakesTwoRoundTrips) {
-  scenario_.world.link.latency = {Microseconds(1500), {}, {}, {}};
-  scenario_.world.disk.sync_latency.jitter = {};
   scenario_.idle = false;
   scenario_.failover = true;
   ExpectFailsOnlyWith("ThirdVoteGetsRoundTrip", kFailoverName);

@@ -62,6 +62,20 @@ TEST_F(WithoutAntiEntropy, TwoLaggingReplicasRebuildTheElementsWhileTheThirdStay
   }
 }
 
+// The oracles are not told of the blocked link, so to them the proposer has forgotten a replica.
+TEST_F(WithoutAntiEntropy, TheOracleReportsAHealthyReplicaThatMissesAnEntry) {
+  for (const bool misses : {false, true}) {
+    Cluster cluster(SlowRepair(), 1);
+    cluster.MayFail();
+    cluster.oracles().Enable(Needs::kKnownFaults, {"entries spread by themselves"});
+    cluster.RunFor(Seconds(2));
+    if (misses) cluster.BlockOneWay(n1, n3);
+    ASSERT_EQ(cluster.Ask(n1, "SET k v"), "OK");
+    cluster.RunFor(Seconds(5));
+    EXPECT_EQ(cluster.judge().failed(), misses);
+  }
+}
+
 TEST_F(WithoutAntiEntropy, AWaiterGetsAJobWhoseMessagesItsNodeHasMissed) {
   for (const bool keeps_majority : {false, true}) {
     Cluster cluster(SlowRepair(), 1);
