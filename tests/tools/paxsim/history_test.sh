@@ -59,7 +59,7 @@ expect AnErrorNamesFileLineAndField 2 'bad.jsonl:5: start: event 1 appears in li
 head -n 9 "$whole" >"$work/cut.jsonl"
 expect ACutFileIsMissed 2 'cut.jsonl:1: operations: the file holds 8, not' check "$work/cut.jsonl" --format store
 expect AMissingFileIsNamed 2 'none.jsonl: cannot be read' check "$work/none.jsonl" --format store
-sed '2s/\["\(get\|set\)",[^]]*\]/["bitpos","k0","1"]/; 2s/"object":"[^"]*"/"object":"k0"/; 2s/"replies":[^]]*\]/"replies":[{"integer":0}]/' \
+sed '2s/\["\(get\|set\)",[^]]*\]/["eval","return 0","1","k0"]/; 2s/"object":"[^"]*"/"object":"k0"/; 2s/"replies":[^]]*\]/"replies":[{"integer":0}]/' \
   "$whole" >"$work/unknown.jsonl"
 expect AnUnknownCommandIsUndecided 3 '^key k0: undecided: the reference model .* does not know' check "$work/unknown.jsonl" --format store
 

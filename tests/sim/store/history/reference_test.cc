@@ -120,14 +120,28 @@ TEST(ReferenceChoices, AnUnansweredPopMayHaveTakenAnyOneMember) {
   EXPECT_FALSE(history.Allows("SPOP k", Reply::Bulk("b")));
 }
 
-TEST(ReferenceChoices, AnUnknownCommandIsNeverAPass) {
-  for (const char* line : {"SORT k", "EVAL return(1) 1 k", "ZRANGE k 0 1 REV", "INCRBY k x"}) {
-    HistoryBuilder history;
-    history.Unknown(line, 1);
-    const HistoryVerdict verdict = DecideHistory(history.Build(), {});
-    EXPECT_EQ(verdict.verdict, Verdict::kUndecided) << line;
-    EXPECT_NE(verdict.why.find("does not know"), std::string::npos) << verdict.why;
-  }
+TEST(ReferenceChoices, AMalformedCommandGetsAnyErrorAndChangesNothing) {
+  OneAfterAnother history;
+  EXPECT_FALSE(history.Allows("ZADD k 1 a x b", 1));
+  EXPECT_FALSE(history.Allows("ZADD k 1 a", Reply::Error("ERR any")));
+  history.Ok("ZADD k 1 a x b", Reply::Error("ERR any"));
+  EXPECT_TRUE(history.Allows("EXISTS k", 0));
+  EXPECT_FALSE(history.Allows("EXISTS k", 1));
+}
+
+TEST(ReferenceChoices, RandomMembersRepeatOnlyForANegativeCount) {
+  const Reply twice = Reply::Array({Reply::Bulk("b"), Reply::Bulk("b")});
+  OneAfterAnother history;
+  EXPECT_TRUE(history.Ok("SADD k a b", 2).Allows("SRANDMEMBER k -2", twice));
+  EXPECT_FALSE(history.Allows("SRANDMEMBER k 2", twice));
+}
+
+TEST(ReferenceChoices, AnUnknownScriptIsNeverAPass) {
+  HistoryBuilder history;
+  history.Unknown("EVAL return(1) 1 k", 1);
+  const HistoryVerdict verdict = DecideHistory(history.Build(), {});
+  EXPECT_EQ(verdict.verdict, Verdict::kUndecided);
+  EXPECT_NE(verdict.why.find("does not know"), std::string::npos) << verdict.why;
 }
 
 }  // namespace

@@ -1,1 +1,1 @@
-paxosstore_test(sim_workload_test SOURCES command_maker_test.cc LIBRARIES sim_workload LABELS unit)
+paxosstore_test(sim_workload_test SOURCES command_maker_test.cc reference_and_store_test.cc LIBRARIES sim_workload LABELS unit)

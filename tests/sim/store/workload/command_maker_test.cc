@@ -12,8 +12,6 @@
 
 #include "core/model/command_table.h"
 #include "core/model/whole_state.h"
-#include "sim/store/model/reference/reference.h"
-#include "tests/sim/store/workload/every_form.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -168,45 +166,6 @@ TEST(CommandMaker, AHashHasAtMostADozenFields) {
       });
   EXPECT_GE(most, 6u);
   EXPECT_LE(most, 12u);
-}
-
-// Sends every form to the store's commands, whose time advances and is sometimes unknown. This is
-// the only judge of the reference model for what Redis does not have, such as tables.
-void ExpectTheReferenceModelAgrees(const Sizes& sizes, uint64_t requests) {
-  WorkloadSpec spec;
-  spec.objects = 10;
-  spec.tagged_of_ten = 7;
-  spec.of_ten = {0, 1, 2, 1, 1, 2, 1};
-  spec.sizes = sizes;
-  spec.unusual_arguments = {1, 4};
-  spec.mix = MixOfEveryForm();
-  const CommandMaker maker(&spec);
-  RandomStream random(61, nullptr);
-  std::vector<model::WholeState> stores(spec.objects);
-  std::vector<reference::Possibilities> models(spec.objects);
-  for (uint64_t i = 0; i < requests; ++i) {
-    const uint32_t object = maker.DrawObject(random);
-    const bool unknown = random.Below(20) == 0;
-    const int64_t now = 1'704'067'200'000 + static_cast<int64_t>(i / 2);
-    const int64_t stamp = stores[object].head.stamp_ms = unknown ? model::kNoTime : now;
-    for (const model::Command& command : maker.Draw(object, i, random)) {
-      const std::vector<Reply> replies = {Evaluate(command, stores[object]).reply};
-      const reference::Step step{{{command.spec->name, command.args}},
-                                 &replies,
-                                 reference::Transport::kDirect,
-                                 {stamp, stamp, stamp, now, unknown}};
-      ASSERT_TRUE(IsKnown(step.commands[0])) << command.spec->name;
-      ASSERT_EQ(Apply(step, &models[object]), reference::Fit::kFits)
-          << command.spec->name << " " << testing::PrintToString(command.args) << " on "
-          << reference::InWords(models[object].states[0]) << "\nstore: " << ToString(replies[0])
-          << "\nmodel: " << ToString(RightReplies(step, models[object])[0]);
-    }
-  }
-}
-
-TEST(CommandMaker, TheReferenceModelKnowsEveryFormAndAgreesWithTheStore) {
-  ExpectTheReferenceModelAgrees({.keys_per_tag = 4, .time_to_live = Milliseconds(100)}, 40'000);
-  ExpectTheReferenceModelAgrees({.name_bytes = 130, .value_bytes = 300, .elements = 200}, 5000);
 }
 
 }  // namespace
