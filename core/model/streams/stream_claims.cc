@@ -50,7 +50,7 @@ std::optional<Reply> ParseClaimOptions(const std::vector<std::string>& args, siz
       if (EqualsIgnoreCase(word, "idle")) claim.at_ms = now_ms - std::max<int64_t>(*value, 0);
       if (EqualsIgnoreCase(word, "time")) claim.at_ms = *value;
       if (EqualsIgnoreCase(word, "retrycount")) {
-        claim.times = static_cast<uint64_t>(std::max<int64_t>(*value, 0));
+        claim.times = *value < 0 ? std::nullopt : std::optional<uint64_t>(*value);
       }
     } else {
       return Reply::Error("ERR Unrecognized XCLAIM option '" + Quotable(word) + "'");
@@ -69,11 +69,12 @@ std::optional<Reply> TakeOver(const Stream& stream, StreamGroup& group, StreamId
     return std::nullopt;
   }
   if (!delivery.has_value() && !claim.force) return std::nullopt;
-  if (delivery.has_value() && now_ms - delivery->at_ms < claim.idle_min_ms) return std::nullopt;
+  // The delivery lies in the future if a node with a faster clock has recorded it.
+  if (delivery.has_value() && std::max<int64_t>(now_ms - delivery->at_ms, 0) < claim.idle_min_ms) return std::nullopt;
   group.TouchConsumer(claim.consumer, now_ms);
   const int64_t at_ms = claim.at_ms.value_or(now_ms);
   Delivery taken{claim.consumer, at_ms < 0 || at_ms > now_ms ? now_ms : at_ms,
-                 delivery.value_or(Delivery()).times};
+                 delivery.has_value() ? delivery->times : 1};
   if (claim.times.has_value()) {
     taken.times = *claim.times;
   } else if (!claim.only_id) {

@@ -146,6 +146,7 @@ std::vector<Reply> DeliverAgain(const Stream& stream, StreamGroup& group,
       return ids.size() != options.count;
     });
   }
+  if (!ids.empty()) group.TouchConsumer(options.consumer, now_ms);
   std::vector<Reply> told;
   for (const StreamId id : ids) {
     std::optional<std::vector<std::string>> fields = stream.Get(id);
