@@ -70,7 +70,8 @@ Reply SetExpiry(const Command& command, Keyspace& keys, TimeUnit unit) {
 
   const KeyEntry* entry = keys.Find(key);
   if (entry == nullptr || !Hold(conditions, *entry, *at_ms)) return Reply::Integer(0);
-  if (IsPast(*at_ms, keys)) {
+  // The time 0 has passed even if the present time is unknown. Stored, it would mean "never".
+  if (*at_ms == 0 || IsPast(*at_ms, keys)) {
     keys.Erase(key);
   } else {
     keys.FindForChange(key)->expires_at_ms = *at_ms;

@@ -70,7 +70,8 @@ std::optional<Reply> TakeOver(const Stream& stream, StreamGroup& group, StreamId
   }
   if (!delivery.has_value() && !claim.force) return std::nullopt;
   // The delivery lies in the future if a node with a faster clock has recorded it.
-  if (delivery.has_value() && std::max<int64_t>(now_ms - delivery->at_ms, 0) < claim.idle_min_ms) return std::nullopt;
+  if (delivery.has_value() && std::max<int64_t>(now_ms - delivery->at_ms, 0) < claim.idle_min_ms)
+    return std::nullopt;
   group.TouchConsumer(claim.consumer, now_ms);
   const int64_t at_ms = claim.at_ms.value_or(now_ms);
   Delivery taken{claim.consumer, at_ms < 0 || at_ms > now_ms ? now_ms : at_ms,
