@@ -46,8 +46,7 @@ bool MayBranch(const Operation& operation) {
 std::optional<std::string> FindUnknownCommand(const std::vector<Operation>& operations) {
   for (const Operation& operation : operations) {
     if (std::ranges::all_of(operation.commands, reference::IsKnown, ForModel)) continue;
-    return "the reference model (sim/store/model/reference) does not know this command in this "
-           "form: " +
+    return "the reference model (sim/store/model/reference) does not know this script: " +
            ToString(operation);
   }
   return std::nullopt;

@@ -92,7 +92,7 @@ Entry* Call::Find(const std::string& key) {
   if (!deadline.has_value() || execution_.alive.contains(key)) return &found->second;
   const TimeBounds& bounds = execution_.time;
   if (Either(deadline->min <= bounds.expired_max, deadline->max > bounds.expired_min)) {
-    execution_.state.erase(found);
+    expired_.insert(execution_.state.extract(found));
     return nullptr;
   }
   execution_.alive.insert(key);
@@ -112,6 +112,14 @@ Value& Call::Unshare(const std::string& key) {
   std::shared_ptr<Value>& value = execution_.state.at(key).value;
   if (value.use_count() > 1) value = std::make_shared<Value>(*value);
   return *value;
+}
+
+Reply Call::Finish(Reply reply) {
+  std::erase_if(execution_.state,
+                [](const auto& key) { return IsEmptyCollection(*key.second.value); });
+  if (!failed()) return reply;
+  execution_.state.merge(expired_);
+  return *error_;
 }
 
 void Call::NeedTime() {

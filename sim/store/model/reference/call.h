@@ -30,6 +30,8 @@ struct Execution {
   Set alive = {};  // the keys that this execution has decided are not expired
   // True if the model does not know one of the commands or scripts.
   bool unknown_form = false;
+  bool may_have_waited =
+      false;                 // False in a script or among several commands, where nothing blocks.
   bool undecidable = false;  // True if a command has too many possible effects to enumerate.
 };
 
@@ -115,6 +117,9 @@ class Call {
   bool failed() const { return error_.has_value(); }
   // Forgets an error of the data. A malformed command stays malformed.
   void ClearError();
+  // Ends the command, and returns its error or else `reply`. The store may have found an error
+  // before it looked at a key, so after an error the expired keys are put back.
+  Reply Finish(Reply reply);
 
   // Returns the reply that the client got, or null if it got none. A command with several correct
   // replies uses it to select the outcome that really happened.
@@ -131,6 +136,7 @@ class Call {
   Execution& execution_;
   std::optional<Reply> error_;
   Value discarded_;
+  State expired_;  // the keys that this command has removed because they had expired
 };
 
 }  // namespace paxosstore::sim::reference

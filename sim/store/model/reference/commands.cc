@@ -31,10 +31,7 @@ Reply Execute(std::string_view name, std::span<const std::string> args, const Re
   if (row == nullptr || args.size() < row->args_min || args.size() > row->args_max)
     return AnyError();
   Call call(args, seen, execution);
-  Reply reply = row->run(call);
-  std::erase_if(execution->state,
-                [](const auto& key) { return IsEmptyCollection(*key.second.value); });
-  return call.failed() ? *call.error() : std::move(reply);
+  return call.Finish(row->run(call));
 }
 
 std::pair<ptrdiff_t, ptrdiff_t> ClampRange(int64_t first, int64_t last, size_t size) {
@@ -100,7 +97,7 @@ Reply PopFromFirstKey(Call& call, bool blocks, std::initializer_list<std::string
 }
 
 Reply EndOfWait(Call& call) {
-  const Reply* const seen = call.seen();
+  const Reply* const seen = call.execution().may_have_waited ? call.seen() : nullptr;
   if (seen != nullptr && (*seen == Reply::NullArray() || *seen == Reply::Null())) call.ClearError();
   return Reply::NullArray();
 }

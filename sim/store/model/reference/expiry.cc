@@ -91,7 +91,7 @@ void SetDeadline(Call& call, const std::string& key, NewDeadline deadline) {
   if (call.failed()) return;
   const TimeBounds& bounds = call.execution().time;
   // A replica that does not know the time cannot tell that a deadline has come.
-  const bool has_come = deadline.relative
+  const bool has_come = deadline.relative || deadline.ms <= 0
                             ? deadline.ms <= 0
                             : call.Either(deadline.ms <= bounds.now_max,
                                           deadline.ms > bounds.now_min || bounds.may_be_unknown);

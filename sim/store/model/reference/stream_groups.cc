@@ -113,7 +113,7 @@ Reply Xreadgroup(Call& call) {
   const CallOptions options(call, &at, {{"group", 2}, {"count", 1}, {"block", 1}, {"noack"}});
   call.Require(options.Has("group"));
   options.Integer("count", 0);
-  const bool waits = options.Integer("block", -1, 0) >= 0;
+  const bool waits = options.Integer("block", -1, 0) >= 0 && call.execution().may_have_waited;
   const auto streams = ParseStreams(call, at);
   for (const auto& [key, id] : streams) call.Require(id == ">" || ToId(id).has_value());
   call.NeedTime();

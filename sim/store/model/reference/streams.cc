@@ -164,7 +164,7 @@ Reply Xread(Call& call) {
   size_t at = 0;
   const CallOptions options(call, &at, {{"count", 1}, {"block", 1}});
   const int64_t count = options.Integer("count", 0);
-  const bool waits = options.Integer("block", -1, 0) >= 0;
+  const bool waits = options.Integer("block", -1, 0) >= 0 && call.execution().may_have_waited;
   std::vector<Reply> items;
   for (const auto& [key, id] : ParseStreams(call, at)) {
     const Id after = id != "$" ? ParseId(call, id)
