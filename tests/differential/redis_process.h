@@ -18,6 +18,12 @@
 
 namespace paxosstore {
 
+// Returns the time of the clock that Redis reads, in Unix milliseconds.
+inline int64_t WallMs() {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+}
+
 class RedisProcess {
  public:
   RedisProcess() {

@@ -13,7 +13,6 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
-#include "absl/time/clock.h"
 #include "core/model/command_table.h"
 #include "sim/store/clients/workload/commands/forms.h"
 #include "tests/differential/redis_judge.h"
@@ -36,8 +35,9 @@ const Family kFamilies[] = {
     {"sorted sets: equal scores"},
     {"streams"},
     {"streams", "streams: groups"},
-    {"any type", "any type: expiry", "strings", "hashes", "lists", "sets", "sorted sets", "streams",
-     "streams: groups"},
+    {"any type", "any type: expiry", "strings", "hashes", "lists", "sets", "sorted sets",
+     "streams"},
+    {"any type", "streams", "streams: groups"},
 };
 
 std::string LineOf(const Argv& argv) { return absl::CEscape(absl::StrJoin(argv, " ")); }
@@ -89,6 +89,11 @@ Argv DrawArgv(const Family& family, bool counter, sim::RandomStream& random) {
 std::vector<Argv> DrawSequence(const Family& family, bool counter,
                                const std::vector<uint64_t>& seeds) {
   std::vector<Argv> commands;
+  if (family.back() == "streams: groups") {  // Random commands alone rarely meet a pending entry.
+    commands.assign(6, {"XADD", "{t}a", "1-*", "f", "v"});
+    commands.push_back({"XGROUP", "CREATE", "{t}a", "g", "0"});
+    commands.push_back({"XREADGROUP", "GROUP", "g", "ann", "COUNT", "4", "STREAMS", "{t}a", ">"});
+  }
   for (const uint64_t seed : seeds) {
     sim::RandomStream random(seed, nullptr);
     Argv argv = DrawArgv(family, counter, random);
@@ -148,15 +153,20 @@ class RedisTwin : public ServerTest {
     std::string requests = ToRequest({"FLUSHALL"}) + ToRequest({"HELLO", protocol});
     for (const Argv& argv : commands) requests += ToRequest(argv);
     const size_t count = commands.size() + 2;
-    backend_.now_ms = absl::ToUnixMillis(absl::Now());
+    backend_.now_ms = WallMs();
     const std::string redis = redis_.Ask(requests, count);
-    const int64_t took_ms = absl::ToUnixMillis(absl::Now()) - backend_.now_ms + 1;
+    const int64_t took_ms = WallMs() - backend_.now_ms + 1;
     const std::string ours = AskOurs(requests, count);
     const auto wanted = SplitReplies(redis), got = SplitReplies(ours);
     if (wanted.size() != count || got.size() != count) return "the number of replies is wrong";
     std::string story = "RESP" + protocol;
+    bool has_deleted = false;
     for (size_t i = 0; i < commands.size(); ++i) {
       story += "\n" + LineOf(commands[i]);
+      // Once entries were deleted, Redis 7.0 may count trimmed ones in the lag of a group.
+      has_deleted |= (commands[i][0] == "XDEL" && got[i + 2] != ":0\r\n") ||
+                     (commands[i][0] == "XSETID" && got[i + 2] == "+OK\r\n");
+      if (has_deleted && got[i + 2].find("\nlag\r") != std::string_view::npos) continue;
       // The reply of EXEC is "*1\r\n", followed by the reply of the command before it.
       const size_t is_exec = commands[i][0] == "EXEC" ? 1 : 0;
       if (RepliesAgree(commands[i - is_exec], wanted[i + 2].substr(4 * is_exec),

@@ -5,7 +5,6 @@
 #include <paxsim/sim_executor.h>
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 #include <string>
 #include <vector>
@@ -22,11 +21,6 @@
 
 namespace paxosstore::sim {
 namespace {
-
-int64_t WallMs() {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-}
 
 // Every form of the workload that Redis 7.0 has, on keys of every type but tables.
 WorkloadSpec EverythingOfRedis(const Sizes& sizes) {

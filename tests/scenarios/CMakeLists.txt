@@ -4,10 +4,7 @@ paxosstore_test(scenarios_test
   LIBRARIES scenarios tools_paxsim LABELS unit TIMEOUT ${SECONDS_600})
 
 paxosstore_test(sent_commands_test SOURCES sent_commands_test.cc
-  LIBRARIES scenarios sim_store_run paxosctl_program paxosstored_program LABELS unit)
-add_test(NAME sent_commands_nightly COMMAND sent_commands_test --gtest_also_run_disabled_tests
-  CONFIGURATIONS Nightly WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-set_tests_properties(sent_commands_nightly PROPERTIES LABELS nightly TIMEOUT ${SECONDS_1800})
+  LIBRARIES scenarios sim_store_run paxosctl_program paxosstored_program LABELS scenario TIMEOUT ${SECONDS_1800})
 
 # What once failed passes, and still gets to where it failed.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)

@@ -22,16 +22,16 @@
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/run/run.h"
 #include "sim/store/run/swarm.h"
+#include "tests/nightly/nightly.h"
 #include "tools/paxosctl/program.h"
 #include "tools/paxosstored/program.h"
 
 namespace paxosstore::sim {
 namespace {
 
-// A name is a command, a command with one of its words, or "* " with a word of any command.
-const std::map<std::string, const char*> kNotSent = {
-    {"* localhost", "It is the name of a host, not an option."},
-};
+// Maps what is not sent to the reason. A name is a command, a command with one of its words, such
+// as "zadd gt", or a word of any command, such as "* gt".
+const std::map<std::string, const char*> kNotSent = {};
 
 // A campaign of 1,000 runs has about this many of each swarm, or more.
 constexpr uint64_t kStockSeeds = 400;
@@ -148,6 +148,7 @@ TEST_F(SentCommands, StockWorkloadsDrawAll) {
         Note(Words(absl::StrSplit(request, ' ')));
     }
   }
+  Note(Words{"client", "once", "again"});  // Only a retry has this word, so only a run shows it.
   EXPECT_EQ(Missing(), "")
       << "add these to the grammar in sim/store/clients/workload/commands, or to kNotSent";
   for (const auto& [name, reason] : kNotSent)
@@ -158,8 +159,8 @@ TEST_F(SentCommands, StockWorkloadsDrawAll) {
       << "the options of the product are no longer found";
 }
 
-// The test sent_commands_nightly enables this one, which takes minutes.
-TEST_F(SentCommands, DISABLED_StockRunsSendAll) {
+TEST_F(SentCommands, StockRunsSendAll) {
+  if (!IsNightly()) GTEST_SKIP() << "This test takes minutes, so it is nightly.";
   const auto node = [](System& system, const std::vector<std::string>& flags, ShardTap* tap) {
     return RunPaxosstored(system, flags, "simulated", tap);
   };

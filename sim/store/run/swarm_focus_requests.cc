@@ -8,6 +8,21 @@
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
+namespace {
+
+// The files and steps that a swarm usually draws are so small that a large collection would take
+// minutes. So the engines get their default sizes, except those that make them flush and merge.
+void UseLargerEngines(storage::EngineOptions* engines) {
+  engines->bitcask = {};
+  engines->lsm = {};
+  engines->main_delta = {};
+  engines->bitcask.segment_bytes = engines->main_delta.log_file_bytes = 64 << 10;
+  engines->lsm.memtable_bytes = engines->lsm.table_bytes = 32 << 10;
+  engines->lsm.level1_bytes = engines->main_delta.main_file_bytes = 128 << 10;
+  engines->main_delta.delta_bytes_min = 8 << 10;
+}
+
+}  // namespace
 
 // Blocked requests wait for rare writes. Either nothing fails, or two nodes are cut off for long.
 void DrawWaitersRun(RandomStream& random, Scenario* scenario) {
@@ -113,6 +128,8 @@ void DrawLargeCollectionsRun(RandomStream& random, Scenario* scenario) {
   *scenario->world.shard = {.anti_entropy_every = Milliseconds(120)};
   scenario->world.link = {};
   scenario->world.store.segment_bytes = 256 << 10;
+  scenario->thresholds.clear();
+  UseLargerEngines(&scenario->world.engines);
   const auto type = static_cast<model::KeyType>(1 + random.Below(model::kKeyTypes - 1));
   WorkloadSpec& workload = scenario->workload;
   workload = {.clients = 2,
@@ -124,9 +141,12 @@ void DrawLargeCollectionsRun(RandomStream& random, Scenario* scenario) {
               .think = Milliseconds(50)};
   workload.of_ten[static_cast<size_t>(type)] = 10;
   for (const CommandForm& form : FormsOf(SectionOf(type))) {
-    if (form.name != "xadd/clock") workload.mix.push_back({form.name, std::max(form.weight, 1u)});
+    if (form.name == "xadd" || form.name == "xadd/clock" || form.name == "table.drop") continue;
+    const uint32_t weight = form.note == "grows" ? 40 : form.name == "del" ? 1 : form.weight;
+    workload.mix.push_back({form.name, std::max(weight, 1u)});
   }
-  if (random.Below(4) == 0) {
+  const bool has_values = type != model::KeyType::kSet && type != model::KeyType::kSortedSet;
+  if (has_values && random.Below(3) == 0) {
     workload.sizes.value_bytes = 16'384u << random.Below(4);
   } else {
     workload.sizes.elements = 512u << random.Below(4);
