@@ -45,6 +45,8 @@ void CallFirst(Hook first, Hook* hook) {
   };
 }
 
+}  // namespace
+
 // Collects the names of the objects on which a process with Role::kTwin votes.
 struct TwinVotes final : ShardObserver {
   void OnState(std::string_view object, EntryId, const AcceptorState&) override {
@@ -58,8 +60,6 @@ struct TwinVotes final : ShardObserver {
 
   std::set<std::string> objects;
 };
-
-}  // namespace
 
 // The replica in one shard's directory. Faults and the operator change that directory while the
 // node is down, so this class finds out at each start which log it has.
