@@ -4,6 +4,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "absl/strings/str_replace.h"
 #include "core/base/status_macros.h"
 #include "reports/store/run_summary.h"
 #include "scenarios/schedule_file.h"
@@ -24,7 +25,9 @@ constexpr char kBugHelp[] = "Run with this planted bug (`paxsim bugs --list`)";
 
 // Prints what the seed draws from a swarm scenario: cluster, workload, faults and knobs.
 void PrintDraw(const sim::Scenario& drawn) {
-  std::istringstream lines(scenarios::WriteScenario(drawn));
+  // The many thresholds share one line.
+  std::istringstream lines(
+      absl::StrReplaceAll(scenarios::WriteScenario(drawn), {{"\nthreshold {", " threshold {"}}));
   std::printf("the seed draws\n");
   for (std::string line; std::getline(lines, line);) std::printf("  %s\n", line.c_str());
 }

@@ -139,7 +139,10 @@ class Traffic final : public Oracle {
   }
 
   void CheckReply(const Hop& hop, const Message& request, const Message& reply) {
-    if (queued_back_ > queued_bytes_max_ && IsRepairData(request, reply)) {
+    const uint64_t queued_max = std::holds_alternative<ElementsReply>(reply.body)
+                                    ? THRESHOLD(kDonorQueueBytes, kRepairQueueBytesMax).value()
+                                    : THRESHOLD(kRepairQueueBytes, kRepairQueueBytesMax).value();
+    if (queued_back_ > queued_max && IsRepairData(request, reply)) {
       return FailSend(hop, "adds repair data to " + std::to_string(queued_back_) + " queued bytes",
                       reply);
     }
@@ -159,7 +162,6 @@ class Traffic final : public Oracle {
   }
 
   const uint64_t small_bytes_max_ = cluster().options().shard->small_value_bytes_max;
-  const uint64_t queued_bytes_max_ = THRESHOLD(kRepairQueueBytes, kRepairQueueBytesMax);
   uint64_t queued_back_ = 0;  // the bytes that were queued towards the sender at the last delivery
   // The number of delivered messages other than heartbeats, by Hop::Key. Never iterated.
   absl::flat_hash_map<uint64_t, uint64_t> heard_;
