@@ -20,7 +20,8 @@ constexpr uint32_t kRecordBytesMax = 256 << 20;
 constexpr auto kBackupBufferBytes = THRESHOLD(kBackupBufferBytes, size_t{64} << 10);
 
 absl::Status CheckNameIsFree(FileSystem& files, const std::string& path) {
-  if (!files.Stat(path).ok()) return absl::OkStatus();
+  const absl::Status found = files.Stat(path).status();
+  if (!found.ok()) return absl::IsNotFound(found) ? absl::OkStatus() : found;
   return absl::AlreadyExistsError(path + ": already exists, and will not be overwritten");
 }
 

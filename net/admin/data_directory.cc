@@ -10,11 +10,6 @@
 namespace paxosstore::admin {
 namespace {
 
-bool IsFolder(FileSystem& files, const std::string& path) {
-  const absl::StatusOr<FileInfo> info = files.Stat(path);
-  return info.ok() && info->is_directory;
-}
-
 absl::StatusOr<bool> IsShard(FileSystem& files, const std::string& folder) {
   ASSIGN_OR_RETURN(const std::vector<std::string> names, files.List(folder));
   return std::ranges::any_of(names, [](const std::string& name) {
@@ -33,9 +28,13 @@ absl::StatusOr<DataPath> ResolveDataPath(System& system, const std::string& path
   if (!info->is_directory) return DataPath{{DirectoryOf(path)}, path.substr(path.rfind('/') + 1)};
   RETURN_IF_ERROR(CheckIsSupported(system, path));
   DataPath found;
-  const std::string shard = path + "/shard-";
-  for (int i = 0; IsFolder(files, shard + std::to_string(i)); ++i) {
-    found.shards.push_back(shard + std::to_string(i));
+  while (true) {
+    const std::string shard = path + "/shard-" + std::to_string(found.shards.size());
+    const absl::StatusOr<FileInfo> next = files.Stat(shard);
+    if (absl::IsNotFound(next.status())) break;
+    RETURN_IF_ERROR(next.status());
+    if (!next->is_directory) break;
+    found.shards.push_back(shard);
   }
   if (!found.shards.empty()) return found;
   ASSIGN_OR_RETURN(const bool is_shard, IsShard(files, path));

@@ -331,7 +331,9 @@ absl::StatusOr<NodeConfig> ParseConfig(System& system, const std::string& text,
 absl::StatusOr<NodeConfig> LoadConfig(System& system, const std::string& file,
                                       std::optional<uint32_t> self, bool any_size) {
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), file);
-  if (!text.ok()) return absl::NotFoundError(file + ": cannot be read: " + ReasonOf(text.status()));
+  if (!text.ok())
+    return absl::Status(text.status().code(),
+                        file + ": cannot be read: " + ReasonOf(text.status()));
   return ParseConfig(system, *text, file, self, any_size);
 }
 

@@ -147,13 +147,15 @@ std::string Whose(const NodeConfig& config) {
 
 absl::Status CheckIsSupported(System& system, const std::string& folder) {
   const std::string path = folder + "/" + kIdentityFile;
-  return CheckIdentity(path, Parse(ReadWholeFile(system.files(), path).value_or("")),
-                       storage::kDataFormat);
+  const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
+  if (!absl::IsNotFound(text.status())) RETURN_IF_ERROR(text.status());
+  return CheckIdentity(path, Parse(text.value_or("")), storage::kDataFormat);
 }
 
 absl::StatusOr<DataIdentity> ReadDataIdentity(System& system, const std::string& folder) {
   const std::string path = folder + "/" + kIdentityFile;
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
+  if (!absl::IsNotFound(text.status())) RETURN_IF_ERROR(text.status());
   std::optional<DataIdentity> identity;
   if (text.ok()) identity = ParseWhose(Parse(*text).whose);
   if (identity.has_value()) return *std::move(identity);

@@ -77,9 +77,8 @@ absl::StatusOr<net::ClusterSecret> LoadSecret(System& system, const NodeConfig& 
         config.file + ": peers.secret_file: names no file; give the path of the file, not the key");
   }
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
-  if (!info.ok() || !text.ok())
-    return absl::NotFoundError(
-        path + ": cannot be read: " + ReasonOf(info.ok() ? text.status() : info.status()));
+  if (const absl::Status read = info.ok() ? text.status() : info.status(); !read.ok())
+    return absl::Status(read.code(), path + ": cannot be read: " + ReasonOf(read));
   if (!info->is_private) {
     return absl::PermissionDeniedError(path + ": is accessible to all users; run chmod o= " + path);
   }

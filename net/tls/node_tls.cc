@@ -29,7 +29,9 @@ absl::StatusOr<TlsFiles::File> ReadTlsFile(FileSystem& files, const std::string&
                                            const std::string& path) {
   const std::string name = "tls." + field + ": " + path;
   absl::StatusOr<std::string> text = ReadWholeFile(files, path);
-  if (!text.ok()) return absl::NotFoundError(name + ": cannot be read: " + ReasonOf(text.status()));
+  if (!text.ok())
+    return absl::Status(text.status().code(),
+                        name + ": cannot be read: " + ReasonOf(text.status()));
   return TlsFiles::File{name, *std::move(text)};
 }
 

@@ -33,7 +33,8 @@ class Taker {
       if (file == nullptr) {
         found_.damaged.push_back(name);
       } else {
-        found_.free.push_back({name, file->Size().value_or(0)});
+        ASSIGN_OR_RETURN(const uint64_t size, file->Size());
+        found_.free.push_back({name, size});
       }
     } else {
       found_.others.push_back(name);
@@ -60,9 +61,10 @@ class Taker {
     } else if (const auto mark = MarkInUse(bytes, number)) {
       mark_in_use_ = mark;
     }
+    ASSIGN_OR_RETURN(const uint64_t size, file->Size());
     Segment& segment = found_.segments[number];
     segment.name = name;
-    segment.bytes = std::max<uint64_t>(file->Size().value_or(0), kFirstGroup);
+    segment.bytes = std::max<uint64_t>(size, kFirstGroup);
     segment.file = std::move(file);
     return absl::OkStatus();
   }

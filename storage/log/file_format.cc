@@ -47,7 +47,7 @@ absl::Status CheckTable(std::string_view name, std::string_view end) {
 }
 
 absl::Status CheckFile(const std::string& name, const File& file) {
-  const uint64_t size = file.Size().value_or(0);
+  ASSIGN_OR_RETURN(const uint64_t size, file.Size());
   std::string bytes;
   // What cannot be read now is for whoever opens it to judge.
   if (!file.ReadAt(0, kHeaderBytesMax, &bytes).ok()) return absl::OkStatus();

@@ -94,8 +94,8 @@ absl::StatusOr<bool> IsLongEnough(Disk* disk, const TableInfo& table) {
       disk->Open(TableName(table.number), OpenMode::kExisting);
   if (absl::IsNotFound(file.status())) return false;
   RETURN_IF_ERROR(file.status());
-  const absl::StatusOr<uint64_t> size = (*file)->Size();
-  return size.ok() && *size >= table.bytes;
+  ASSIGN_OR_RETURN(const uint64_t size, (*file)->Size());
+  return size >= table.bytes;
 }
 
 // Only files that are missing or cut short. To look into each would take long; damage inside shows

@@ -191,6 +191,13 @@ int Complain(System& system, absl::string_view message, int exit_code) {
   return exit_code;
 }
 
+// Prints why a file of the configuration could not be loaded, and returns the exit code. An error
+// of the machine is not the operator's mistake, so another start may succeed.
+int ComplainAboutFile(System& system, const absl::Status& error) {
+  const bool may_pass = absl::IsDataLoss(error) || absl::IsResourceExhausted(error);
+  return Complain(system, error.message(), may_pass ? kExitFailure : kExitUsage);
+}
+
 int MakeSecret(System& system, const std::string& path) {
   const absl::Status made = WriteNewPrivateFile(system, path, net::NewKey(system) + "\n");
   if (!made.ok()) return Complain(system, made.message(), kExitFailure);
@@ -217,12 +224,12 @@ int Run(System& system, const Arguments& arguments, const std::string& version, 
   if (arguments.config.empty())
     return Complain(system, "--config is required; see --help", kExitUsage);
   auto config = LoadConfig(system, arguments.config, arguments.node, arguments.any_size);
-  if (!config.ok()) return Complain(system, config.status().message(), kExitUsage);
+  if (!config.ok()) return ComplainAboutFile(system, config.status());
   absl::StatusOr<net::ClusterSecret> secret = LoadSecret(system, *config);
-  if (!secret.ok()) return Complain(system, secret.status().message(), kExitUsage);
+  if (!secret.ok()) return ComplainAboutFile(system, secret.status());
   config->secret = *std::move(secret);
   auto tls = net::NodeTls::Load(&system, config->tls, config->self);
-  if (!tls.ok()) return Complain(system, tls.status().message(), kExitUsage);
+  if (!tls.ok()) return ComplainAboutFile(system, tls.status());
   config->server.tls = *std::move(tls);
   if (const absl::Status listens = CheckListensForOthers(system, *config); !listens.ok())
     return Complain(system, listens.message(), kExitUsage);
