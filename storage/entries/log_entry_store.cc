@@ -117,6 +117,26 @@ void ForgetWhatIsGone(const std::vector<LiveSegment>& segments, Directory& direc
   }
 }
 
+const absl::Status& ErrorOf(const absl::Status& status) { return status; }
+template <typename T>
+const absl::Status& ErrorOf(const absl::StatusOr<T>& result) {
+  return result.status();
+}
+
+// Returns the result of `read`. A store that repairs itself gives up its votes if it finds damage,
+// which a transient I/O error must not cause. So it reads again until it gets the same error twice.
+auto ReadUntilSure(const StoreOptions& options, const auto& read) {
+  constexpr int kReadingsMax = 4;
+  absl::Status previous;
+  for (int reading = 1;; ++reading) {
+    auto result = read();
+    const absl::Status& error = ErrorOf(result);
+    if (!options.repair || !absl::IsDataLoss(error) || error == previous || reading == kReadingsMax)
+      return result;
+    previous = error;
+  }
+}
+
 }  // namespace
 
 LogEntryStore::LogEntryStore(Disk* disk, Executor* executor, const StoreOptions& options,
@@ -541,16 +561,15 @@ absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk
                                                                       Executor* executor,
                                                                       const StoreOptions& options) {
   CHECK_GE(options.format_to_write(), kOldestDataFormat);
-  absl::StatusOr<StoredMemory> memory = MemoryFile(disk).Read();
+  absl::StatusOr<StoredMemory> memory =
+      ReadUntilSure(options, [&] { return MemoryFile(disk).Read(); });
   const bool memory_damaged = !memory.ok();
   if (!memory.ok() && !(absl::IsDataLoss(memory.status()) && options.repair)) {
     return memory.status();
   }
-  absl::StatusOr<Found> found =
-      memory.ok() ? Read(disk, options, memory->whole_from) : memory.status();
+  const auto read_log = [&] { return Read(disk, options, memory->whole_from); };
+  absl::StatusOr<Found> found = memory.ok() ? ReadUntilSure(options, read_log) : memory.status();
   if (!found.ok() && !(absl::IsDataLoss(found.status()) && options.repair)) return found.status();
-  if (!found.ok() && memory.ok())
-    found = Read(disk, options, memory->whole_from);  // not on one reading
   // An older file, or none, is as good as a damaged one: what it said of losses is forgotten.
   const MemoryNumber named = found.ok() ? found->log.memory : MemoryNumber();
   DECISION_IF(memory.ok(), kWholeNode,
@@ -567,7 +586,8 @@ absl::StatusOr<std::unique_ptr<LogEntryStore>> LogEntryStore::Recover(Disk* disk
   }
   if (found.ok() && memory.ok() && !PLANTED_BUG(kLogEndNotMissed) &&
       !PLANTED_BUG(kAttestedDamageCut)) {
-    const absl::Status ends = CheckLogEnd(disk, memory->log_end, found->log);
+    const absl::Status ends =
+        ReadUntilSure(options, [&] { return CheckLogEnd(disk, memory->log_end, found->log); });
     if (!ends.ok()) {
       if (!absl::IsDataLoss(ends) || !options.repair) return ends;
       SOMETIMES(kLogEndMissed);

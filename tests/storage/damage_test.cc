@@ -238,5 +238,28 @@ TEST(Damage, AFailingReadIsAnErrorNotAnEmptyObject) {
   EXPECT_TRUE(machine.Open().ok());
 }
 
+TEST(Damage, ATransientErrorAtTheStartCostsNoVotes) {
+  for (const auto call : {sim::IoCall::kOpen, sim::IoCall::kStat, sim::IoCall::kRead}) {
+    for (uint64_t ordinal = 1;; ++ordinal) {
+      sim::IoErrors errors;
+      Machine machine(1);
+      machine.options().repair = true;
+      ASSERT_TRUE(machine.Open().ok());
+      machine.store().WriteGenerations({}, [](const absl::Status&) {});
+      ASSERT_TRUE(machine.WriteDurably(Promise("a", 1, kBallot)).ok());
+      machine.RunAll();
+      machine.KillProcess();
+      machine.disk().set_io_errors(&errors);
+      errors.Arm(call, ordinal);
+      if (!machine.Open().ok()) {
+        machine.KillProcess();
+        ASSERT_TRUE(machine.Open().ok());
+      }
+      EXPECT_TRUE(machine.store().generations().knows_all) << ToString(call) << " " << ordinal;
+      if (errors.failed() == 0) break;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace paxosstore::storage
