@@ -37,7 +37,7 @@ void DrawNodeOptions(RandomStream& random, Scenario* scenario) {
 }
 
 void DrawServerSettings(RandomStream& random, ServerSettings* server) {
-  if (random.Below(4) == 0) server->password = "s3same";
+  if (random.Below(3) == 0) server->password = "s3same";
   server->forward = random.Below(5) != 0;
   server->fan_out = random.Below(8) != 0;
   if (random.Below(2) == 0) server->output_max = 1 << 20;

@@ -423,9 +423,10 @@ bool ConnectionModel::Commit(const std::vector<Request>& requests,
   }
   if (once.has_value() && written.has_value()) {
     const auto [first, is_first] = state_->named.try_emplace({session_.user, *once, *written});
-    if (is_first && seen != nullptr) first->second = replies;
+    // An object need not remember a wait that has timed out.
+    if (is_first && seen != nullptr && !HasShape(seen_, "_")) first->second = replies;
     if (!is_first) {
-      if (!first->second.has_value()) throw Undecided{"the outcome of a first attempt is unknown"};
+      if (!first->second.has_value()) throw Undecided{"a first attempt may not be remembered"};
       Require(seen == nullptr || replies == *first->second,
               "the first answer, " + ToString(Reply::Array(*first->second)));
       return false;

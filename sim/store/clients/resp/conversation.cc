@@ -251,7 +251,7 @@ class Speaker final : public ConnectionModel::Wire {
     const Words write = command[0] == "xread" ? Words{"xadd", key, "99999999999999-1", "f", "v"}
                         : command[0].starts_with("bz") ? Words{"zadd", key, "1.5", "m"}
                                                        : Words{"rpush", key, "e"};
-    Connection& other = client_.Own(client_.DrawNode());
+    Connection& other = client_.Own(client_.Details().Below(2) == 0 ? node() : client_.DrawNode());
     const Answer answer = other.Exchange({{{"SELECT", StrCat(database)}, "+OK"}, {write}})[1];
     other.Close();
     if (!answer.ok() || IsError(answer.reply, ""))
@@ -315,8 +315,13 @@ class Conversation {
         {"alone", "resp:talk:" + unique + ":a"}, {"counter", "resp:count:" + unique + ":c"}};
     for (const auto& [rule, key] : keys) at_.bound[rule] = {state_.keys.emplace_back(key)};
     at_.bound["own-keys"] = {kTenantPrefix + tag + "*", "resp:*:" + unique + "[}:]*"};
-    if (!client->cluster().settings().password.empty())
-      at_.bound["password"] = {client->cluster().settings().password};
+    const ServerSettings& settings = client->cluster().settings();
+    if (settings.idle_timeout != Duration()) at_.bound["timeout"] = {"lfu-decay-time"};
+    if (!settings.password.empty()) {
+      at_.bound["password"] = {settings.password};
+      at_.bound["oversized"] = {"16385"};
+      if (topics_.size() > 1 && random_.Below(3) != 0) topics_.push_back("logins");
+    }
     std::vector<int>& unused = client->shared().empty_databases;
     if (!unused.empty() &&
         (std::ranges::count(topics_, "databases") > 0 || random_.Below(16) == 1)) {

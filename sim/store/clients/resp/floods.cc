@@ -1,6 +1,6 @@
 // A flood of connections that never log in.
+#include <algorithm>
 #include <string>
-#include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "sim/store/clients/resp/resp_client.h"
@@ -80,6 +80,12 @@ void RunFlood(RespClient& client, NodeId node) {
   const Answer pong = ask(bystander, {{"PING"}, "+PONG"});
   if (!pong.ok() && settings.idle_timeout == Duration() && is_undisturbed())
     fail("no longer answers a client that had logged in: " + ToString(pong.reply));
+  if (settings.clients_max == 0) return;
+  // The loops of a node list their connections at different times, so a few more may be shown.
+  const auto listed =
+      std::ranges::count(ask(bystander, {{"CLIENT", "LIST"}, "$"}).reply.text, '\n');
+  if (listed > settings.clients_max + 4 && is_undisturbed())
+    fail(absl::StrCat("has ", listed, " connections, more than clients_max"));
 }
 
 }  // namespace paxosstore::sim::resp

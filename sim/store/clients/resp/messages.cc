@@ -105,6 +105,8 @@ struct Broadcast {
       const size_t padding = i < large ? kBurstBytes / large : random.Below(4) == 1 ? 2000 : 0;
       const std::string message = absl::StrCat(published.size() + i, std::string(padding, ' '));
       queries.push_back({{is_sharded ? "SPUBLISH" : "PUBLISH", channel, message}, ":"});
+      if (Words& words = queries.back().words; !is_burst && random.Below(4) == 1)
+        words.insert(words.begin(), {"EVAL", "return redis.call(unpack(ARGV))", "0"});
     }
     const Answers answers =
         publisher.Exchange(std::move(queries), is_first ? client.AnyManner() : client.GoodManner());

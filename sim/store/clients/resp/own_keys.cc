@@ -169,9 +169,17 @@ void RunFinalReads(RespClient& client) {
 }
 
 void RunFlush(RespClient& client) {
+  const auto ask_other_database = [&](const Query& query) {
+    return client.Own(client.DrawNode()).Exchange({{{"SELECT", "2"}, "+OK"}, query})[1].ok();
+  };
+  const bool has_other_key = ask_other_database({{"SET", "resp:last", "1"}, "+OK"});
+  const bool flushes_all = client.Details().Below(2) == 0;
   KeyLedger& keys = client.shared().keys;
   for (const std::string& name : keys.Names()) keys.BeginWrite(name, "");
-  const Answer answer = AskWithRetries(client, client.DrawNode(), {{"FLUSHALL"}, "+OK"});
+  const Answer answer =
+      AskWithRetries(client, client.DrawNode(), {{flushes_all ? "FLUSHALL" : "FLUSHDB"}, "+OK"});
+  if (has_other_key && answer.ok())
+    ask_other_database({{"EXISTS", "resp:last"}, flushes_all ? ":0" : ":1"});
   for (const std::string& name : keys.Names()) keys.EndWrite(name, answer.fate);
   ReadLedgers(client, /*reads_jobs=*/false);
 }

@@ -45,7 +45,7 @@ struct QueryCall : Call {
     // Each attempt of these commands lists all keys anew, which takes seconds with tiny pages. So
     // the second attempt gets all the time that is left.
     if (expected_since.has_value() && attempts > 1 &&
-        (command() == "FLUSHALL" || command() == "KEYS"))
+        (command().starts_with("FLUSH") || command() == "KEYS"))
       manner.timeout = std::max(manner.timeout, *expected_since + kAnswerWithin - client.now());
     connection = &client.Usual(node);
     Start(std::move(manner));

@@ -166,7 +166,7 @@ void RunRoute(RespClient& client, NodeId node);             // node_questions.cc
 void RunSlowReader(RespClient& client, NodeId node);        // slow_readers.cc
 // Reads all objects of the history, the keys of the ledger and the job queue (own_keys.cc).
 void RunFinalReads(RespClient& client);
-// Sends FLUSHALL, and checks that the keys of the ledger are gone (own_keys.cc).
+// Sends FLUSHALL or FLUSHDB, and checks which keys are gone (own_keys.cc).
 void RunFlush(RespClient& client);
 
 }  // namespace paxosstore::sim::resp

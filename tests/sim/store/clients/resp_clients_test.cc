@@ -145,6 +145,7 @@ FakeNode BrokenPubSub(bool delivers) {
       return Answering({{"PING", "+PONG\r\n"},
                         {"INCR", ":5\r\n"},
                         {"GET", BulkBytes("4")},
+                        {"EVAL", ":0\r\n"},
                         {"PUBLISH", ":1\r\n"}})(words);
     }
     const std::string confirmation = "*3\r\n_\r\n_\r\n:1\r\n";
