@@ -14,6 +14,9 @@ namespace {
 
 // Stream entries are counted only up to this number, as no caller needs more at once.
 constexpr auto kCountedMax = THRESHOLD(kCountedStreamEntries, uint64_t{100});
+// This suffix of a source distinguishes a group with an empty name from no group. Version 1.0
+// ignores it.
+constexpr std::string_view kEmptyGroupMark = "g";
 
 std::string Pack(KeyType type, std::string_view key, std::string_view group = {},
                  std::string_view after = {}) {
@@ -25,18 +28,19 @@ std::string Pack(KeyType type, std::string_view key, std::string_view group = {}
   return bytes;
 }
 
-SourceLevel LevelOfStream(const std::string& key, std::string_view group, std::string_view after,
-                          Keyspace& keys) {
+SourceLevel LevelOfStream(const std::string& key, std::optional<std::string_view> group,
+                          std::string_view after, Keyspace& keys) {
   Stream stream(keys, key);
   SourceLevel level{0, ToString(stream.head().last)};
-  // XREADGROUP on a missing stream must fail at once, so report an item to keep it from blocking.
-  if (!stream.exists()) return group.empty() ? level : SourceLevel{1, {}};
   std::optional<StreamId> from = ParseStreamId(after, 0);  // nullopt for $ or >
-  if (!group.empty()) {
-    // The command need not block if it reads a consumer's pending entries, or if the group is
-    // missing, which is an error.
-    const StreamGroup its_group(stream, group);
-    if (!its_group.exists() || from.has_value()) return {1, level.last_id};
+  // A command that fails, or that reads a consumer's pending entries, must be answered at once. An
+  // item is reported to keep it from blocking.
+  if (group.has_value() ? after != ">" : !from.has_value() && after != "$")
+    return {1, level.last_id};
+  if (!stream.exists()) return group.has_value() ? SourceLevel{1, {}} : level;
+  if (group.has_value()) {
+    const StreamGroup its_group(stream, *group);
+    if (!its_group.exists()) return {1, level.last_id};
     from = its_group.head().last;
   }
   if (from.has_value()) {
@@ -53,7 +57,9 @@ SourceLevel LevelOf(std::string_view source, Keyspace& keys) {
   const std::string_view group = in.Bytes(), after = in.Bytes();
   const KeyEntry* entry = keys.Find(key);
   if (HoldsOther(entry, type)) return {-1, {}};
-  if (type == KeyType::kStream) return LevelOfStream(key, group, after, keys);
+  const bool has_group = !group.empty() || in.rest() == kEmptyGroupMark;
+  if (type == KeyType::kStream)
+    return LevelOfStream(key, has_group ? std::optional(group) : std::nullopt, after, keys);
   return {entry == nullptr ? 0 : static_cast<int64_t>(entry->elements), {}};
 }
 
@@ -77,6 +83,7 @@ std::vector<std::string> SourcesOf(const Command& command) {
     if (ParseStreamRead(command.args, of_group, options).has_value()) return {};
     for (size_t i = 0; i < options.keys.size(); ++i) {
       sources.push_back(Pack(KeyType::kStream, options.keys[i], options.group, options.ids[i]));
+      if (of_group && options.group.empty()) sources.back() += kEmptyGroupMark;
     }
     return sources;
   }

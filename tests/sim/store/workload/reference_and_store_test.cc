@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_split.h"
 #include "core/model/command_table.h"
+#include "core/model/sources.h"
 #include "core/model/whole_state.h"
 #include "sim/store/model/reference/reference.h"
 #include "tests/sim/store/workload/every_form.h"
@@ -13,6 +14,14 @@ namespace {
 
 using model::Reply;
 using reference::Fit;
+
+// Returns true if a replica would let the command wait without evaluating it.
+bool WouldWait(const model::Command& command, model::WholeState& store) {
+  if (!command.WaitMs().has_value()) return false;
+  const Reply levels = Evaluate(model::LevelsOf(SourcesOf(command)), store).reply;
+  return std::ranges::all_of(levels.items,
+                             [](const Reply& level) { return ParseLevel(level).count == 0; });
+}
 
 class ReferenceAndStore : public testing::Test {
  protected:
@@ -49,7 +58,9 @@ class ReferenceAndStore : public testing::Test {
           unknown ? model::kNoTime : latest - static_cast<int64_t>(random_.Below(3));
       const int64_t blur = round % 5 == 0 ? 10 : 0;
       for (const model::Command& command : maker.Draw(round % 2, i, random_)) {
-        const std::vector<Reply> replies = {Evaluate(command, store).reply};
+        const bool waits = WouldWait(command, store);
+        const std::vector<Reply> replies = {waits ? Reply::NullArray()
+                                                  : Evaluate(command, store).reply};
         if (!Judge({{{command.spec->name, command.args}},
                     &replies,
                     reference::Transport::kDirect,
@@ -152,6 +163,19 @@ TEST_F(ReferenceAndStore, TheDeadlineZeroRemovesAKeyAlsoWithoutTheTime) {
   Evaluate({model::FindCommand("set"), {"k", "v"}}, store);
   Evaluate({model::FindCommand("expireat"), {"k", "0"}}, store);
   EXPECT_EQ(InWords(store), "no key");
+}
+
+TEST_F(ReferenceAndStore, AnInvalidReadOfAStreamDoesNotWait) {
+  model::WholeState store;
+  Evaluate({model::FindCommand("xgroup"), {"CREATE", "k", "g", "0", "MKSTREAM"}}, store);
+  const auto waits = [&](const char* line) {
+    return WouldWait(std::get<model::Command>(model::ParseCommand(absl::StrSplit(line, ' '))),
+                     store);
+  };
+  EXPECT_TRUE(waits("XREADGROUP GROUP g c BLOCK 1 STREAMS k >"));
+  EXPECT_FALSE(waits("XREADGROUP GROUP g c BLOCK 1 STREAMS k $"));
+  EXPECT_FALSE(waits("XREADGROUP GROUP  c BLOCK 1 STREAMS k >")) << "no group has the empty name";
+  EXPECT_FALSE(waits("XREAD BLOCK 1 STREAMS k >"));
 }
 
 }  // namespace
