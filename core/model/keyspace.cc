@@ -239,6 +239,7 @@ void Keyspace::VisitAsStored(absl::FunctionRef<bool(Keyspace&, const std::string
 bool Keyspace::RemoveExpired() {
   const std::vector<std::string> expired =
       table_.ExpiredAt(state_.expired_upto_ms(), kExpiredAtOnce);
+  (void)CROSSES(kExpiredKeys, expired.size() == kExpiredAtOnce.value());
   size_t bytes = 0;
   for (auto key = expired.begin(); key != expired.end() && bytes < kExpiredBytesAtOnce; ++key) {
     Live(*key);

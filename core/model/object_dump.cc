@@ -8,6 +8,7 @@
 #include "core/base/imports.h"
 #include "core/base/threshold.h"
 #include "core/model/commands/families.h"
+#include "core/model/limits.h"
 #include "core/model/number.h"
 #include "core/model/rebuild.h"
 
@@ -21,13 +22,14 @@ constexpr auto kBatchWordsMax = THRESHOLD(kDumpBatchWords, size_t{4096});
 // Cuts commands into batches, and keeps those that DumpObject asks for.
 class BatchCutter {
  public:
-  BatchCutter(uint64_t first, uint64_t bytes_max) : to_skip_(first), bytes_left_(bytes_max) {}
+  BatchCutter(uint64_t first, uint64_t bytes_max) : to_skip_(first), bytes_max_(bytes_max) {}
 
   void Add(const Words& words) {
     size_t bytes = 0;
     for (const std::string& word : words) bytes += word.size();
     if (batch_.size() + bytes > kBatchBytesMax || words_ + words.size() > kBatchWordsMax) Cut();
-    is_full_ |= to_skip_ == 0 && batch_.size() + bytes > bytes_left_;
+    is_full_ |= to_skip_ == 0 && kept_bytes_ + batch_.size() + bytes > bytes_max_;
+    is_full_ |= kept_bytes_ > THRESHOLD(kDumpBytes, kMadeBytesMax);
     if (is_full_) return;
     words_ += words.size();
     PutVarint(batch_, words.size());
@@ -49,7 +51,7 @@ class BatchCutter {
       --to_skip_;
       skipped_checksum_ = ExtendChecksum(skipped_checksum_, batch_);
     } else {
-      bytes_left_ -= std::min<uint64_t>(bytes_left_, batch_.size());
+      kept_bytes_ += batch_.size();
       kept_.push_back(Reply::Bulk(std::move(batch_)));
     }
     batch_.clear();
@@ -57,7 +59,8 @@ class BatchCutter {
   }
 
   uint64_t to_skip_;
-  uint64_t bytes_left_;
+  const uint64_t bytes_max_;
+  uint64_t kept_bytes_ = 0;
   uint64_t skipped_checksum_ = 0;
   std::string batch_;
   size_t words_ = 0;  // the number of words in batch_

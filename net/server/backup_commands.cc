@@ -108,11 +108,9 @@ OptionalReply ClusterDump(ServerCall& call) {
     return Reply::Error("ERR no object has this name");
   if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
   (void)CROSSES(kBackupObjectBytes, first == 0);
-  (void)CROSSES(kDumpBytes, first > 0);
   Backend& backend = *call.core.backend;
   backend.Submit(
-      DumpRequest(call.argv[2], static_cast<uint64_t>(first),
-                  THRESHOLD(kDumpBytes, model::kMadeBytesMax)),
+      DumpRequest(call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax),
       [&backend, object = call.argv[2], answer = call.client.Defer()](Result result) mutable {
         std::move(answer)(DumpReply(backend, object, std::move(result)));
       });

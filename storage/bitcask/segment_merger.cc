@@ -137,7 +137,7 @@ bool Salvager::Step() {
     Object& object = **at;
     if (object.name() != object_) element_.clear();
     object_ = std::string(object.name());
-    if (CROSSES(kBitcaskMergedBytes, budget <= 0) || !MoveElements(object, &budget)) return true;
+    if (budget <= 0 || !MoveElements(object, &budget)) return true;
     if (object.segment == segment_) recorder_.CopyFoot(object);
   }
   return false;
@@ -149,7 +149,7 @@ bool Salvager::MoveElements(Object& object, int64_t* budget) {
   *budget -= kLookCost;
   for (auto at = names.From(element_); at != names.end(); ++at) {
     Element* element = *at;
-    if (*budget <= 0) {
+    if (CROSSES(kBitcaskMergedBytes, *budget <= 0)) {
       element_ = std::string(element->name());
       return false;
     }

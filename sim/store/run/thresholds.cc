@@ -31,6 +31,15 @@ constexpr ThresholdInfo kThresholds[] = {
 #undef PAXOSSTORE_THRESHOLD
 };
 
+// Returns the chance that a run lowers a threshold of `scope`. The run has drawn `usual`.
+Ratio ChanceToLower(ThresholdInfo::Scope scope, Level level, Ratio usual) {
+  using enum ThresholdInfo::Scope;
+  if (scope == kAlways) return {1, 1};
+  const bool needs_nodes = scope == kNode || scope == kOperator;
+  if (scope == kCounted || (needs_nodes && level != Level::kNodes)) return {0, 1};
+  return scope == kOperator && usual.numerator > 0 ? Ratio{7, 10} : usual;
+}
+
 // Returns any value of a short range, or the least value of a long one times a power of two.
 uint64_t DrawThresholdValue(RandomStream& random, const ThresholdInfo& info) {
   if (info.least == 0 || info.most < 10)
@@ -74,11 +83,9 @@ void DrawThresholds(RandomStream& random, Scenario* scenario) {
   const Ratio chance{(uint64_t{1} << random.Below(4)) - 1, 10};
   const uint64_t seed = random.Below(UINT64_MAX);
   for (const ThresholdInfo& info : kThresholds) {
-    if (info.scope == ThresholdInfo::kCounted) continue;
-    if (info.scope == ThresholdInfo::kNode && scenario->level != Level::kNodes) continue;
     // Each threshold has its own stream, so that a new one does not change the others.
     RandomStream own(SubSeed(seed, info.name), nullptr);
-    if (info.scope != ThresholdInfo::kAlways && !own.Chance(chance)) continue;
+    if (!own.Chance(ChanceToLower(info.scope, scenario->level, chance))) continue;
     const uint64_t value = DrawThresholdValue(own, info);
     if (info.set != nullptr) {
       info.set(scenario, value);

@@ -19,6 +19,8 @@ struct ThresholdInfo {
     kShard,   // The threshold can delay requests or repair, so a focus may keep its usual value.
     kFormat,  // All nodes must agree on the value, so runs with guests keep the usual one.
     kNode,    // Only runs with whole nodes may.
+    // Most runs with whole nodes do, because few have the procedure that meets the threshold.
+    kOperator,
     // Crossings are only counted. Clients can rely on the value, or the swarm draws it together
     // with the workload that it needs.
     kCounted,

@@ -21,8 +21,7 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
   const Instant start = cluster.now();
   RandomStream random = desk.Draw("operator's backup");
   // A page of a backup has 256 objects of one shard.
-  // With tiny queues or pages, writing and listing more keys than that would take
-  // minutes.
+  // With tiny queues or pages, writing and listing more keys than that would take minutes.
   const ShardOptions& shard = *cluster.world().shard;
   const bool has_room = std::min(shard.queue_total_max, shard.queue_per_object_max) >= 256 &&
                         !IS_LOWERED(kListingLooks) && !IS_LOWERED(kListedBytes) &&
@@ -35,6 +34,7 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
     backup.all_keys = KeySpace::Read(desk, "before `backup`");
   }
   bool wants_fault = random.Below(3) == 2;
+  bool lacks_object = false;
   const bool is_taken = Insist(desk, "take a backup", [&] {
     OperatorDesk::Invocation invocation{
         {"backup", DrawMemberAddress(desk), WorkPath(kBackupFile), "--timeout", "30"}};
@@ -43,6 +43,13 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
     OperatorDesk::Outcome outcome =
         has_fault ? desk.Run(invocation) : RunWithIoErrors(desk, invocation);
     const bool has_file = outcome.files.contains(kBackupFile);
+    // A backup may report an object as missing if it needs several reads and keeps changing.
+    lacks_object =
+        cluster.judge()
+            .tally(kCopiesAreCompleteName)
+            .ExemptIf(has_file && outcome.code == 1 && !is_quiet && IS_LOWERED(kDumpBytes),
+                      "a large object keeps changing");
+    if (lacks_object) return absl::OkStatus();
     if (outcome.code.has_value() && has_file != (outcome.code == 0)) {
       cluster.judge().Fail(kCommandsDoWhatTheySayName, std::string("`backup` leaves ") +
                                                            (has_file ? "a" : "no") +
@@ -57,7 +64,7 @@ std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
     backup.contents = outcome.files[kBackupFile];
     return has_file ? absl::OkStatus() : StatusOf(outcome);
   });
-  if (!is_taken) return std::nullopt;
+  if (!is_taken || lacks_object) return std::nullopt;
   return backup;
 }
 

@@ -123,7 +123,12 @@ FileTree RecoveredFolder(NodeCluster& cluster, NodeId node, const FileTree& comp
   if (!interrupted.contains(folder + "IDENTITY")) return FilesBelow(complete, folder);
   for (const auto& [path, contents] : FilesBelow(complete, folder)) {
     const bool is_temporary = path.ends_with("-new");
-    if (is_temporary || interrupted.contains(folder + path)) continue;
+    // The number of an engine's file depends on the timing of its merges.
+    const bool is_of_log = path.find("/log-") != std::string::npos;
+    const std::string stem =
+        folder + (is_of_log ? path : path.substr(0, path.find_last_not_of("0123456789") + 1));
+    const auto found = interrupted.lower_bound(stem);
+    if (is_temporary || (found != interrupted.end() && found->first.starts_with(stem))) continue;
     cluster.judge().Fail(kCopiesAreCompleteName, "an interrupted `recover` has left " + folder +
                                                      " with an IDENTITY, but without " + path);
   }
