@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "core/base/status_macros.h"
 #include "core/base/threshold.h"
 #include "core/elements/element_batch.h"
@@ -32,6 +33,7 @@ storage::EngineKind OldEngineOf(const CopiesOfShard& copies, const std::string& 
 class NewShard {
  public:
   absl::Status Open(System& system, const std::string& folder, uint64_t segment_bytes) {
+    folder_ = folder;
     loop_ = system.NewLoop();
     ASSIGN_OR_RETURN(disk_, system.files().OpenDisk(folder, loop_.get()));
     storage::StoreOptions options;
@@ -39,14 +41,10 @@ class NewShard {
     // A node makes its own spares, so they need not be written and copied.
     options.spare_segments = 0;
     options.salt = system.NewRandom()->Next(Draw::kKnob);
-    absl::Status opened;
-    ASSIGN_OR_RETURN(stores_, storage::OpenStores(disk_.get(), loop_.get(), options, {}, {},
-                                                  [&](absl::Status status) {
-                                                    opened = std::move(status);
-                                                    loop_->Stop();
-                                                  }));
-    loop_->Run();
-    return opened;
+    ASSIGN_OR_RETURN(stores_,
+                     storage::OpenStores(disk_.get(), loop_.get(), options, {}, {},
+                                         [this](absl::Status status) { End(std::move(status)); }));
+    return Run();
   }
 
   absl::Status Write(const NewestObject& object,
@@ -109,15 +107,36 @@ class NewShard {
 
   // Runs the loop until the operation that `start` begins has ended, and returns its result.
   absl::Status Await(absl::FunctionRef<void(Done)> start) {
-    absl::Status result;
-    start([&](absl::Status status) {
-      result = std::move(status);
-      loop_->Stop();
-    });
-    loop_->Run();
-    return result;
+    start([this](absl::Status status) { End(std::move(status)); });
+    return Run();
   }
 
+  // Runs the loop until End is called.
+  absl::Status Run() {
+    WatchSpace();
+    loop_->Run();
+    loop_->Cancel(space_timer_);
+    return result_;
+  }
+
+  void End(absl::Status result) {
+    result_ = std::move(result);
+    loop_->Stop();
+  }
+
+  // The stores report no error on a full disk, but wait for space without a limit.
+  void WatchSpace() {
+    space_timer_ = loop_->After(Seconds(10), [this] {
+      if (disk_->FreeBytes() >= storage::StoreOptions().free_bytes_min) return WatchSpace();
+      SOMETIMES(kRecoverFoundDiskFull);
+      End(absl::ResourceExhaustedError(folder_ + ": the disk is full; delete the new directories, "
+                                                 "free some space and run the command again"));
+    });
+  }
+
+  std::string folder_;
+  absl::Status result_;
+  TimerId space_timer_;
   std::unique_ptr<EventLoop> loop_;
   std::unique_ptr<Disk> disk_;
   storage::Stores stores_;
