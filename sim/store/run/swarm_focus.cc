@@ -13,26 +13,16 @@ struct Focus {
 };
 
 constexpr Focus kFocuses[] = {
-    {12, DrawQuietRun},
-    {5, DrawPacedRun},
-    {5, DrawContendedRun},
-    {5, DrawForwardingRun},
-    {5, DrawPlannedChangesRun},
-    {4, DrawInterruptedChangesRun},
-    {2, DrawWaitersRun},
-    {2, DrawReadersRun},
-    {2, DrawBacklogRun},
-    {2, DrawLargeValuesRun},
-    {1, DrawBusyRepairRun},
-    {2, DrawLostDiskRun},
-    {3, DrawDamageRun},
-    {8, DrawWideBundlesRun, /*keeps_faults=*/true},
-    {1, DrawThrottledRepairRun},
-    {2, DrawReplacedMachineRun},
-    {3, DrawSlowCopiesRun},
-    {2, DrawMissedWakeUpsRun},
-    {2, DrawLargeCollectionsRun},
-    {2, DrawTransactionsRun, /*keeps_faults=*/true},
+    {12, DrawQuietRun},           {5, DrawPacedRun},
+    {5, DrawContendedRun},        {5, DrawForwardingRun},
+    {5, DrawPlannedChangesRun},   {4, DrawInterruptedChangesRun},
+    {2, DrawWaitersRun},          {2, DrawReadersRun},
+    {2, DrawBacklogRun},          {2, DrawLargeValuesRun},
+    {1, DrawBusyRepairRun},       {2, DrawLostDiskRun},
+    {3, DrawDamageRun},           {8, DrawWideBundlesRun, /*keeps_faults=*/true},
+    {1, DrawThrottledRepairRun},  {2, DrawReplacedMachineRun},
+    {3, DrawSlowCopiesRun},       {2, DrawMissedWakeUpsRun},
+    {2, DrawLargeCollectionsRun}, {2, DrawTransactionsRun, /*keeps_faults=*/true},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.
