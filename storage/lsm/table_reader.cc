@@ -65,6 +65,9 @@ absl::StatusOr<std::unique_ptr<TableReader>> TableReader::Open(Disk* disk, const
   std::unique_ptr<TableReader> reader(new TableReader(info, counters));
   absl::StatusOr<std::unique_ptr<File>> file =
       disk->Open(TableName(info.number), OpenMode::kExisting);
+  // An I/O error may be transient, so only the second one counts as damage.
+  if (absl::IsDataLoss(file.status()))
+    file = disk->Open(TableName(info.number), OpenMode::kExisting);
   if (!file.ok() && !absl::IsNotFound(file.status())) return file.status();
   if (file.ok()) reader->file_ = *std::move(file);
   if (reader->LoadIndex()) return reader;

@@ -122,6 +122,7 @@ class ShortOfDescriptors final : public Disk {
   absl::StatusOr<std::unique_ptr<File>> Open(std::string_view name, OpenMode mode) override {
     const bool table = storage::lsm::ParseTableName(name).has_value();
     if (*shortage_ && table) return absl::ResourceExhaustedError("too many open files");
+    if (table && std::exchange(fails_once, false)) return absl::DataLossError("input/output error");
     return disk_->Open(name, mode);
   }
   absl::Status Rename(std::string_view from, std::string_view to) override {
@@ -131,12 +132,14 @@ class ShortOfDescriptors final : public Disk {
   absl::StatusOr<std::vector<std::string>> List() const override { return disk_->List(); }
   void SyncDirectory(Done done) override { disk_->SyncDirectory(std::move(done)); }
 
+  bool fails_once = false;  // The next open of a table fails with EIO.
+
  private:
   Disk* const disk_;
   const bool* const shortage_;
 };
 
-TEST(LsmMergingDamage, TooManyOpenFilesCostNoObject) {
+TEST(LsmMergingDamage, TooManyOpenFilesOrOneFailedOpenCostNoObject) {
   bool shortage = false;
   std::unique_ptr<ShortOfDescriptors> disk;
   const EngineFixture plain = LsmFixture([](uint64_t) {
@@ -154,8 +157,11 @@ TEST(LsmMergingDamage, TooManyOpenFilesCostNoObject) {
   ASSERT_TRUE(machine.Open().ok());
   ASSERT_TRUE(machine.engine().Apply("object", EntryId(1), PutOne("a", "b")).ok());
   ASSERT_TRUE(machine.Flush().ok());
-  shortage = true;
   std::string value;
+  disk->fails_once = true;
+  EXPECT_TRUE(machine.engine().Get("object", "a", &value).ok());
+  EXPECT_FALSE(disk->fails_once);
+  shortage = true;
   const absl::Status read = machine.engine().Get("object", "a", &value).status();
   EXPECT_EQ(read.code(), absl::StatusCode::kResourceExhausted) << read;
   machine.KillProcess();
