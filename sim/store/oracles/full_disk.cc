@@ -15,7 +15,10 @@ class SurvivesFullDisk final : public Oracle {
   }
 
   void OnStopped(ObservedReplica& self, const absl::Status& status, bool) override {
-    if (absl::IsResourceExhausted(status)) Fail(self.name() + ": " + std::string(status.message()));
+    // A lack of file descriptors has the same code as a lack of space.
+    const std::string error(status.message());
+    if (absl::IsResourceExhausted(status) && error.find("Too many open files") == error.npos)
+      Fail(self.name() + ": " + error);
   }
 };
 STORE_ORACLE(SurvivesFullDisk, "a full disk ends nobody",
