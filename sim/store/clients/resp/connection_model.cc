@@ -374,7 +374,8 @@ void ConnectionModel::RunData(const Request& sent) {
     if (request.shape.empty()) NoteWrite({"rpush"}, request.keys);
   }
   Read();
-  if (IsError(seen_, "UNBLOCKED") && request.shape.empty() && !wire_->MustBeOpen())
+  if (IsError(seen_, "UNBLOCKED") && !request.shape.starts_with("-UNBLOCKED") &&
+      !wire_->MustBeOpen())
     throw Undecided{"the connection ends during a wait"};
   ResolveScript(request);
   if (!WasRefused(objects)) {

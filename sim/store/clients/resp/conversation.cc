@@ -27,6 +27,8 @@ constexpr Duration kCancelledWithin = Milliseconds(400);
 constexpr Duration kIdleClosedWithin = Milliseconds(1500);
 // Other operations use the client numbers below this one in CLIENT ONCE.
 constexpr uint64_t kConversationNames = uint64_t{1} << 51;
+// No reply has this shape, so the model accepts only a refusal.
+constexpr char kNoReply[] = "+no reply, because nothing has ended the wait";
 constexpr const char* kTopics[] = {"transactions", "transactions", "databases", "session",
                                    "logins",       "channels",     "names",     "scripts",
                                    "types",        "server",       "mistakes",  "node"};
@@ -123,14 +125,14 @@ class Speaker final : public ConnectionModel::Wire {
     const bool outlasts_timeout = random.Below(8) == 1 && IsQuiet();
     const Duration pause = random.Between({}, Milliseconds(1 << random.Below(8))) +
                            client_.cluster().settings().idle_timeout * (outlasts_timeout ? 2 : 0);
-    if (!client_.Sleep(pause, [this] { return !connection_.busy(); })) JudgeMissingReply();
+    if (!StaysBlockedFor(pause)) return kNoReply;
     const uint64_t way = random.Below(model_.Field("id").empty() ? 4 : 6);
     if (way >= 4) return Unblock(way == 4);
     if (way < 2 || !IsQuiet()) return AddElement(command, key);
+    if (!StaysBlockedFor(Milliseconds(50))) return kNoReply;
     hangup_ = way == 2               ? Hangup::kHalfClose
               : random.Below(2) == 0 ? Hangup::kClose
                                      : Hangup::kReset;
-    client_.Sleep(Milliseconds(50));
     connection_.HangUp(hangup_);
     may_drop_replies_ = true;
     if (hangup_ == Hangup::kHalfClose) return "-UNBLOCKED not done";
@@ -245,6 +247,15 @@ class Speaker final : public ConnectionModel::Wire {
     throw Undecided{"the node is stopping"};
   }
 
+  // Sleeps for `length`. Returns false as soon as there is a reply or the connection has ended.
+  bool StaysBlockedFor(Duration length) {
+    const auto has_news = [this] {
+      while (!frames_.empty() && model_.TakeMessage(frames_.front())) frames_.pop_front();
+      return !frames_.empty() || !connection_.busy();
+    };
+    return client_.Sleep(length, has_news) && !has_news();
+  }
+
   // Lets another connection, at any node, write the element for which `command` waits.
   std::string AddElement(const Words& command, const std::string& key) {
     const int database = model_.session().database;
@@ -275,11 +286,9 @@ class Speaker final : public ConnectionModel::Wire {
       const Answer answer = other.Ask({words, ":0|:1"});
       if (!answer.ok()) throw Undecided{"a fault has cost the reply"};
       if (answer.reply.integer == 1) return with_error ? "-UNBLOCKED" : "_";
-      client_.Sleep(pause);
-      while (!frames_.empty() && model_.TakeMessage(frames_.front())) frames_.pop_front();
-      if (!frames_.empty() || !connection_.busy()) break;
+      if (!StaysBlockedFor(pause)) break;
     }
-    return "+no reply, because nothing has ended the wait";
+    return kNoReply;
   }
 
   RespClient& client_;
