@@ -184,7 +184,8 @@ class ForwardingRules final : public Oracle {
     const Configuration& members = cluster().NewestOf(hop.shard);
     const NodeId preferred = cluster().placement().PreferredReplica(request.object, members);
     auto& avoided = nodes_[hop.from].avoided;
-    if (hop.to == preferred) avoided.erase({hop.shard, preferred});
+    if (hop.to == preferred && avoided.erase({hop.shard, preferred}) > 0)
+      tally("preferred replica").Judged();
     // A node retries a failed replica only with a write that it could repeat elsewhere.
     if (hop.to == preferred || hop.from == preferred || request.id.first) return;
     const Instant now = Now();
