@@ -59,7 +59,7 @@ bool Usefulness::IsUseful(uint32_t operation, uint64_t event) const {
 constexpr uint64_t kTriedAtLeast = 10'000;  // the least budget of a sweep
 // The work of one situation has no bound, so it is counted in comparisons of two situations. These
 // are the prices of one unit of the budget, and of one call of Steps::After.
-constexpr uint64_t kComparisonsPerUnit = 256, kComparisonsPerTransition = 16;
+constexpr uint64_t kComparisonsPerUnit = 32, kComparisonsPerTransition = 2;
 
 thread_local std::function<bool()> stop_searches;
 

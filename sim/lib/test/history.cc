@@ -8,7 +8,7 @@ namespace paxsim {
 namespace {
 
 // One search with this budget takes seconds, far less than the time after which a run is a hang.
-constexpr uint64_t kSearchBudget = 20'000'000;
+constexpr uint64_t kSearchBudget = 5'000'000, kBudgetPerOperation = 100;
 constexpr size_t kDerivationStepsMax = 2'000'000;
 
 }  // namespace
@@ -57,13 +57,14 @@ void HistoryBase::DeriveTraits() {
 
 void HistoryBase::Check(Judge& judge, Trace* trace) {
   const std::string prefix = name_.empty() ? "" : name_ + ": ";
+  const uint64_t budget = kSearchBudget + kBudgetPerOperation * operations();
   traits_.clear();
-  SearchResult result = SearchLinearization(*this, kSearchBudget);
+  SearchResult result = SearchLinearization(*this, budget);
   // Exact traits take time to find, but they decide hard histories and make the evidence much
   // shorter.
   if (result.verdict != Verdict::kLinearizable) DeriveTraits();
   if (result.verdict == Verdict::kUndecided && !traits_.empty())
-    result = SearchLinearization(*this, kSearchBudget);
+    result = SearchLinearization(*this, budget);
   Tally& tally = judge.tally("linearizability");
   if (tally.ExemptIf(result.verdict == Verdict::kUndecided, "undecided")) {
     return judge.Fail(kHistoryUndecided,
@@ -73,7 +74,7 @@ void HistoryBase::Check(Judge& judge, Trace* trace) {
   }
   tally.Judged();
   if (result.verdict == Verdict::kLinearizable) return;
-  const WrongPart part = FindWrongPart(*this, kSearchBudget);
+  const WrongPart part = FindWrongPart(*this, budget);
   Evidence evidence;
   for (const StateId state : part.before)
     evidence.before += (evidence.before.empty() ? "" : " or ") + ShowState(state);

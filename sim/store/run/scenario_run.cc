@@ -127,11 +127,13 @@ void ScenarioRun::CheckAcknowledged(const Scenario& given) {
 
 void ScenarioRun::CheckLinearizability() {
   constexpr size_t kSearchOperationsMax = 300;
+  constexpr uint64_t kBudgetPerOperation = 500;
   const bool searches = scenario_.search_one_seed_in > 0 &&
                         SubSeed(sim_->seed(), "exact search") % scenario_.search_one_seed_in == 0;
   for (uint32_t object = 0; object < history_->objects() && !judge().failed(); ++object) {
     const std::vector<Operation>& operations = history_->of(object);
     CheckOptions options;
+    options.search_budget += kBudgetPerOperation * operations.size();
     options.always_search = searches && operations.size() <= kSearchOperationsMax;
     if (operations.empty()) continue;
     const HistoryVerdict decided = DecideHistory(operations, options);

@@ -100,7 +100,7 @@ StateTable::StateId StateTable::Intern(reference::Possibilities state) {
   uint64_t bytes = 0;
   for (const reference::State& one : it->first.states) bytes += reference::BytesOf(one);
   bytes_ += bytes;
-  prices_.push_back(1 + bytes / it->first.states.size() / 1024);
+  prices_.push_back(bytes / it->first.states.size() / 256);
   return it->second;
 }
 
