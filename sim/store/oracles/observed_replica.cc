@@ -50,6 +50,19 @@ bool HasLostAccept(const ObjectTrack& object) {
   return false;
 }
 
+// Moves `reader` back if it is already past the first commit group in `bytes`, which were written
+// at `offset` of a log file.
+void RewindToWrite(storage::LogMark mark, uint64_t offset, std::string_view bytes,
+                   storage::GroupReader* reader) {
+  const uint64_t at = std::max<uint64_t>(offset, storage::kFirstGroupAt);
+  if (at + storage::kHeaderBytes > offset + bytes.size()) return;
+  const auto group = storage::DecodeGroupHeader(bytes.substr(at - offset), mark);
+  if (!group.has_value() || group->offset != at) return;
+  if (std::pair(group->incarnation, group->first) <=
+      std::pair(reader->incarnation(), reader->last()))
+    reader->Resume(group->incarnation, group->first.Previous());
+}
+
 }  // namespace
 
 ObservedReplica::ObservedReplica(ObservedCluster* cluster, NodeId node, ShardId shard,
@@ -124,6 +137,11 @@ bool ObservedReplica::HasLostData() const {
 
 void ObservedReplica::OnDurableBytes(std::string_view file, uint64_t offset,
                                      std::string_view bytes) {
+  // A guest cannot be asked where its log continues after a loss. FollowNewLog has gone too far if
+  // the platter holds records that the guest could not read, and the guest's next write shows that.
+  if (is_guest() && process_->serves() && !claims().generations.announced &&
+      storage::ParseSlotName(file).has_value())
+    RewindToWrite(storage::MarkFromSalt(salt_), offset, bytes, &*platter_);
   platter_->OnDurable(
       file, offset, bytes,
       [this](const EntryRecord& record, const storage::GroupReader::Origin& origin) {
