@@ -114,7 +114,10 @@ void Connection::CheckIdle() {
   const Duration timeout = core_->shared->idle_timeout;
   if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
     return;
-  if (CROSSES(kIdleTime, core_->clock->Now() - session_.last_command > timeout)) Close();
+  if (flush_scheduled_ || pump_scheduled_) return;
+  // As in Redis, output counts as activity, so a client that has stopped reading still times out.
+  const Instant active_at = std::max(session_.last_command, written_at_);
+  if (CROSSES(kIdleTime, core_->clock->Now() - active_at > timeout)) Close();
 }
 
 void Connection::Read() {
@@ -531,6 +534,7 @@ void Connection::Flush() {
     if (!n.ok()) return Close();
     if (*n == 0) return WaitWritable();
     core_->counters.bytes_out += *n;
+    written_at_ = core_->clock->Now();
     written_ = MUTATE(kPartialWriteLosesRest, written_ + *n, writing_.size());
     DECISION_IF(*n < writing_.size(), kWholeNode,
                 "writes only {} bytes to connection {}, and continues at {} of {}", *n, session_.id,

@@ -144,6 +144,7 @@ class Connection final
   std::string out_;  // replies encoded since the last write started
   std::string writing_;
   size_t written_ = 0;  // bytes of writing_ that have been sent
+  Instant written_at_;  // when the stream last accepted output
 
   bool reading_ = false;
   bool input_ended_ = false;

@@ -1,5 +1,7 @@
 // KEYS and SCAN, with a store that has one shard.
+#include <chrono>
 #include <set>
+#include <thread>
 
 #include "net/server/page_selector.h"
 #include "net/server/scan_cursor.h"
@@ -217,6 +219,21 @@ TEST_F(ServerTest, WhoHangsUpWaitsNoMore) {
   ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == 1; }));
   wire->socket.close();
   EXPECT_TRUE(RunUntil(loop_, [&] { return backend_.stopped.size() == 1; }));
+}
+
+TEST_F(ServerTest, TheIdleTimeoutBeginsAfterTheReplyToALongWait) {
+  auto wire = Connect();
+  ASSERT_TRUE(Says(*wire, "RPUSH l job\r\n", ":1\r\n"));
+  backend_.hold = true;
+  wire->Send("CONFIG SET timeout 1\r\nBLPOP l 0\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == 1; }));
+  // The loop stands still, so that the answer and the check for idle clients are due together.
+  std::this_thread::sleep_for(std::chrono::milliseconds(1100));
+  const Instant answered_at = clock_.Now();
+  backend_.Release(0);
+  ASSERT_TRUE(RunUntil(loop_, [&] { return wire->closed; }));
+  EXPECT_EQ(wire->got, ":1\r\n+OK\r\n*2\r\n$1\r\nl\r\n$3\r\njob\r\n");
+  EXPECT_GT(clock_.Now() - answered_at, Seconds(1));
 }
 
 // Scans `names` names with selectors, and returns the number of calls.
