@@ -20,5 +20,8 @@ paxosstore_test(net_server_test
     batch_channel_test.cc server_overload_test.cc server_transactions_test.cc server_rights_test.cc server_users_test.cc
   LIBRARIES net_asio net_server net_system
   LABELS unit)
-paxosstore_test(net_admin_test SOURCES cluster_health_test.cc LIBRARIES net_admin net_system LABELS unit)
+paxosstore_test(net_admin_test
+  SOURCES admin_io_errors_test.cc cluster_health_test.cc
+  LIBRARIES net_admin net_system paxsim_system
+  LABELS unit)
 add_subdirectory(settings)

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "storage/log/found_file.h"
 #include "tests/conformance/engine/engine_machine.h"
 #include "tests/storage/lsm/lsm_fixture.h"
 #include "tests/storage/lsm/rot.h"
@@ -138,6 +139,17 @@ class ShortOfDescriptors final : public Disk {
   Disk* const disk_;
   const bool* const shortage_;
 };
+
+TEST(OpenFound, OneFailedOpenIsNoDamage) {
+  EngineMachine machine(LsmFixture([](uint64_t) { return LsmOptions(); }), 1);
+  const auto mounted = machine.disk().Mount();
+  const bool shortage = false;
+  ShortOfDescriptors disk(mounted.get(), &shortage);
+  ASSERT_TRUE(disk.Open("lsm-000001", OpenMode::kCreate).ok());
+  disk.fails_once = true;
+  EXPECT_NE(storage::OpenFound(&disk, "lsm-000001").value(), nullptr);
+  EXPECT_FALSE(disk.fails_once);
+}
 
 TEST(LsmMergingDamage, TooManyOpenFilesOrOneFailedOpenCostNoObject) {
   bool shortage = false;
