@@ -83,7 +83,9 @@ bool RequestLog::CanBe(const Operation& operation, const Proposed& request, Entr
     return operation.version == entry && (!same || operation.replies == request.replies);
   }
   if (operation.fate == Fate::kNotDone || !same || !MayWrite(operation)) return false;
-  if (named) return operation.effect_entry == entry;
+  // The oracle "exactly once" has marked the requests that their entry remembers. An entry may
+  // forget a request at once, for example if its answer is large.
+  if (named && operation.effect_entry != EntryId()) return operation.effect_entry == entry;
   // A blocking request may find nothing in one attempt, and take an element in a later one.
   return !request.replies.empty() && request.replies != std::vector{model::Reply::NullArray()};
 }

@@ -125,6 +125,17 @@ TEST(OneEntryPerId, AForwardedWriteMayBeProposedTwiceButChosenOnlyOnce) {
   EXPECT_TRUE(cluster.judge().failed());
 }
 
+TEST(RequestLog, TellsThePlaceOfAnUnansweredRequestThatItsEntryDoesNotRemember) {
+  const Request request{"k", {MakeCommand("SET k v")}, {ClientId(1), 1, EntryId()}};
+  History history(1);
+  history.Start(0, ClientId(1), 1, request.commands, Instant());
+  RequestLog log({"k"});
+  log.OnProposing(Value(), request, {model::Reply::Ok()}, Instant());
+  log.OnChosen("k", EntryId(7), Value());
+  log.AddHints(&history);
+  EXPECT_EQ(history.of(0).at(0).effect_entry, EntryId(7));
+}
+
 TEST(RequestLog, TellsThePlaceAndTheTimeOfARequestWithoutNameOrAnswer) {
   const auto at = [](int64_t ms) { return Instant() + Milliseconds(ms); };
   const Request request{"k", {MakeCommand("SET k v PX 9")}, {}};
