@@ -50,6 +50,7 @@ NamesInSources InTheSources() {
     AddMatches(text, R"re([jJ]udge(?:_|\(\))?(?:\.|->)Fail\(\s*([^"\s,][^,]*),)re",
                &oracles.others);
   }
+  oracles.others.erase("kHistoryUndecided");  // This verdict of the library breaks no promise.
   return oracles;
 }
 

@@ -43,7 +43,8 @@ int main(int argc, char** argv) {
   AddCheck(line);
   line.Footer(
       "Exit codes: 0 passed, 1 a failure was found, 2 bad usage or a bad file, 3 undecided "
-      "(check),\n125 this build cannot run the file (replay), 128 + N ended early by signal N.");
+      "(check, run),\n125 this build cannot run the file (replay), 128 + N ended early by signal "
+      "N.");
   if (argc > 1 && argv[1] == std::string_view("mutants")) {
     return line.Refuse("mutants", "this command is now called bugs");
   }

@@ -1,4 +1,6 @@
 // paxsim run: one seed of one scenario.
+#include <paxsim/search.h>
+
 #include <cstdio>
 #include <memory>
 #include <string>
@@ -62,7 +64,9 @@ int Execute(RunFlags& flags, const CommandContext& program) {
   }
   if (!hooks.WriteRunFiles() || !flags.trace.Write(replay)) return kBadUsage;
   if (shown->result.failure.has_value()) return kFailureFound;
-  if (!flags.check_determinism) return kPassed;
+  const std::optional<Failure>& allowed = shown->result.allowed_failure;
+  const bool undecided = allowed.has_value() && allowed->oracle == kHistoryUndecided;
+  if (!flags.check_determinism) return undecided ? kNoVerdict : kPassed;
   return CompareRuns(flags, {*named, flags.seed, arguments, *given, shown->result.trace_hash});
 }
 

@@ -80,6 +80,8 @@ class Campaign:
         failure = reported[1] if reported else f"crash: {signal.strsignal(-code)}" if code < 0 else f"exit code {code}: {last_line}"
         if signal.strsignal(signal.SIGXCPU) in failure:
             failure = f"hang: the run did not end within {seconds} s of processor time"
+        if failure.startswith("linearizability is undecided") or (code == 3 and "\nUNDECIDED: " in text):
+            failure = ""
         trace = re.search(r"events, hash (\w+)", text)
         return Outcome(failure[:300] if code else "", trace[1] if trace else "", usage.ru_utime + usage.ru_stime)
 

@@ -1,5 +1,7 @@
 #include "sim/lib/reports/text_summary.h"
 
+#include <paxsim/search.h>
+
 #include "absl/strings/str_format.h"
 
 namespace paxsim::reports {
@@ -41,7 +43,9 @@ std::string FailureText(const Failure& failure, uint64_t seed, const std::string
 std::string OutcomeText(const RunResult& result, uint64_t seed, const std::string& replay) {
   std::string text = LatencyLine(result) + absl::StrFormat("  trace     %d events, hash %016x\n",
                                                            result.events, result.trace_hash);
-  if (result.allowed_failure.has_value()) {
+  const bool undecided =
+      result.allowed_failure.has_value() && result.allowed_failure->oracle == kHistoryUndecided;
+  if (result.allowed_failure.has_value() && !undecided) {
     text += absl::StrFormat("  allowed   %s: %s\n", result.allowed_failure->oracle,
                             result.allowed_failure->what);
   }
@@ -49,6 +53,7 @@ std::string OutcomeText(const RunResult& result, uint64_t seed, const std::strin
   for (const auto& [event, fired] : result.conditions) {
     if (!fired) text += "  warning   this condition never fired: " + event + "\n";
   }
+  if (undecided) return text + "UNDECIDED: linearizability: " + result.allowed_failure->what + "\n";
   return text + "passed\n";
 }
 

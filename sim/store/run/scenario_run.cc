@@ -5,6 +5,7 @@
 
 #include "sim/store/clients/workload/command_maker.h"
 #include "sim/store/model/history/linearizability.h"
+#include "sim/store/model/history/sequential.h"
 #include "sim/store/run/code_points.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/store_purposes.h"
@@ -104,6 +105,7 @@ RunReport ScenarioRun::Complete(const Scenario& given) {
     if (!report.allowed_failure.has_value()) report.allowed_failure = report.failure;
     report.failure.reset();
   }
+  if (!report.allowed_failure.has_value()) report.allowed_failure = undecided_;
   if (Trace* const trace = options_.recording; trace != nullptr) {
     trace->scenario = scenario_.name;
     trace->clients = scenario_.workload.clients;
@@ -143,8 +145,15 @@ void ScenarioRun::CheckLinearizability() {
     if (decided.verdict == Verdict::kLinearizable) continue;
     // If the scenario allows a violation, either verdict would do.
     if (undecided && std::ranges::count(scenario_.may_fail, "linearizability") > 0) continue;
-    judge().Fail(undecided ? kHistoryUndecided : "linearizability",
-                 ObjectNames(scenario_.workload)[object] + ": " + decided.why);
+    const std::string what = ObjectNames(scenario_.workload)[object] + ": " + decided.why;
+    if (!undecided) {
+      judge().Fail("linearizability", what);
+    } else if (FindUnknownCommand(operations).has_value()) {
+      // A script that the model does not know is a mistake in the scenario, so it fails the run.
+      judge().Fail(kHistoryUndecided, what);
+    } else if (!undecided_.has_value()) {
+      undecided_ = Failure{kHistoryUndecided, what, sim_->moment()};
+    }
   }
 }
 

@@ -64,6 +64,8 @@ class ScenarioRun : public paxsim::Sim::Workload {
   RunReport MakeReport();
 
   std::optional<LuaClients> lua_;
+  // The first history that was too hard to check. It does not fail the run.
+  std::optional<Failure> undecided_;
   paxsim::Sim* sim_ = nullptr;
   StoreInjector* injector_ = nullptr;
   History* history_ = nullptr;

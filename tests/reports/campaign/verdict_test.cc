@@ -20,6 +20,10 @@ TEST(Verdict, AllPassedIsGreen) {
   EXPECT_TRUE(report.green());
   EXPECT_EQ(Headline(report), "passed");
   EXPECT_EQ(PassedInWords(report), "All 30 runs passed.");
+  CampaignReport undecided = report;
+  undecided.oracles["linearizability"].tally = {199, {{"undecided", 1}}};
+  EXPECT_EQ(PassedInWords(undecided), "30 runs passed or remained undecided.");
+  EXPECT_THAT(CaveatsOf(undecided), testing::Contains(HasSubstr("1 of 200 histories (0.5 %)")));
 }
 
 TEST(Verdict, EachReasonAloneMakesItRed) {

@@ -18,15 +18,15 @@ RUNS_FOR_SHARE = 15
 def read_minimums():
     """Returns {name: (percent of the cases, percent of the runs or None)}."""
     rows = (line.split(maxsplit=2) for line in TABLE.read_text().splitlines() if not line.startswith("#"))
-    return {name: (int(cases), None if runs == "-" else int(runs)) for cases, runs, name in rows}
+    return {name: (float(cases), None if runs == "-" else int(runs)) for cases, runs, name in rows}
 
 
 def find_problems(oracles, runs, minimums):
     """Yields a sentence for each oracle of a report that lacks a minimum, or is below it."""
     for name in sorted(oracles.keys() | minimums.keys()):
         row = oracles.get(name, {"judged": 0, "exempt": {}, "runs": 0})
-        share = 100 * row["judged"] // max(row["judged"] + sum(row["exempt"].values()), 1)
-        seen = f'"{name}" has judged {share} % of its cases, in {row["runs"]} of {runs} runs'
+        share = 100 * row["judged"] / max(row["judged"] + sum(row["exempt"].values()), 1)
+        seen = f'"{name}" has judged {share:.4g} % of its cases, in {row["runs"]} of {runs} runs'
         if name not in minimums:
             # An oracle that counts only by rule appears under its own name if no rule had a case.
             if row["judged"] or not any(other.startswith(name + ": ") for other in minimums):
@@ -41,7 +41,7 @@ def find_problems(oracles, runs, minimums):
         elif expected_runs >= RUNS_FOR_SHARE and row["runs"] < expected_runs:
             yield f"{seen}; the minimum is {runs_min} % of the runs"
         elif row["runs"] >= RUNS_FOR_SHARE and share < (cases_min if runs >= FULL_RUNS else cases_min // 2):
-            yield f"{seen}; the minimum is {cases_min} % of the cases, so narrow these exemptions: {row['exempt']}"
+            yield f"{seen}; the minimum is {cases_min:g} % of the cases, so narrow these exemptions: {row['exempt']}"
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 #include "sim/lib/reports/campaign/report_builder.h"
 
 #include <paxsim/campaign.h>
+#include <paxsim/search.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -23,7 +24,8 @@ uint64_t ResultOf(const RunRecord& run) {
 void AddRun(const RunRecord& run, reports::ScenarioRow* row) {
   ++row->runs;
   row->failures += run.failure.has_value() ? 1 : 0;
-  row->allowed_failures += run.allowed_failure.empty() ? 0 : 1;
+  if (!run.allowed_failure.empty() && run.allowed_failure != kHistoryUndecided)
+    ++row->allowed_failures;
   row->events += run.events;
   row->virtual_time = row->virtual_time + run.virtual_time;
   row->answered += run.answered;

@@ -1,5 +1,7 @@
 #include "sim/lib/reports/campaign/verdict.h"
 
+#include <paxsim/search.h>
+
 #include <algorithm>
 
 #include "absl/strings/str_format.h"
@@ -9,6 +11,11 @@
 
 namespace paxsim::reports {
 namespace {
+
+Tally HistoriesOf(const CampaignReport& report) {
+  const auto found = report.oracles.find("linearizability");
+  return found == report.oracles.end() ? Tally() : found->second.tally;
+}
 
 // A `when` that has not fired in fewer runs than this may just have been unlucky.
 constexpr uint64_t kRunsToJudgeCondition = 5;
@@ -157,6 +164,8 @@ std::string PassedInWords(const CampaignReport& report) {
   }
   std::string text = report.all.runs == 1 ? "The one run passed"
                                           : "All " + Count(report.all.runs, "run") + " passed";
+  if (HistoriesOf(report).exempt.contains("undecided"))
+    text = Count(report.all.runs, "run") + " passed or remained undecided";
   if (report.all.allowed_failures > 0) {
     text += ", " + Grouped(report.all.allowed_failures) +
             " of them with a failure that their scenario allows";
@@ -183,6 +192,15 @@ std::vector<std::string> CaveatsOf(const CampaignReport& report) {
     caveats.push_back(
         "A condition did not fire, but there were too few runs to tell whether it can: " +
         absl::StrJoin(events, "; ") + ".");
+  }
+  const Tally histories = HistoriesOf(report);
+  if (const uint64_t undecided = CountOf(histories.exempt, "undecided"); undecided > 0) {
+    caveats.push_back(absl::StrFormat(
+        "The checker gave up on %s of %s histories (%.3g %%), which may hide violations; to find "
+        "their seeds, search the results file for \"%s\".",
+        Grouped(undecided), Grouped(histories.cases()),
+        100.0 * static_cast<double>(undecided) / static_cast<double>(histories.cases()),
+        kHistoryUndecided));
   }
   if (report.guided_runs > 0) {
     caveats.push_back(
