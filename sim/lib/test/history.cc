@@ -1,15 +1,29 @@
 #include <paxsim/evidence.h>
 #include <paxsim/history.h>
 #include <paxsim/search.h>
+#include <unistd.h>
 
 #include "sim/lib/check/drawing.h"
 
 namespace paxsim {
 namespace {
 
-// One search with this budget takes seconds, far less than the time after which a run is a hang.
-constexpr uint64_t kSearchBudget = 5'000'000, kBudgetPerOperation = 100;
+// A search with this budget takes minutes. Do not lower it: in release 1.0.0 a search could use all
+// of Options::real_time_limit, and the tests that passed then must still pass.
+constexpr uint64_t kSearchBudget = 200'000'000;
 constexpr size_t kDerivationStepsMax = 2'000'000;
+
+// A callback for SearchInterrupt that never stops the search. It postpones the alarm of
+// Options::real_time_limit while the search advances, so only a model that is stuck is a hang.
+struct PostponeAlarm {
+  bool operator()() {
+    if (++calls % 1024 != 0) return false;
+    if (seconds == 0) seconds = alarm(0);
+    alarm(seconds);
+    return false;
+  }
+  unsigned calls = 0, seconds = 0;
+};
 
 }  // namespace
 
@@ -57,14 +71,14 @@ void HistoryBase::DeriveTraits() {
 
 void HistoryBase::Check(Judge& judge, Trace* trace) {
   const std::string prefix = name_.empty() ? "" : name_ + ": ";
-  const uint64_t budget = kSearchBudget + kBudgetPerOperation * operations();
+  const SearchInterrupt progress(PostponeAlarm{});
   traits_.clear();
-  SearchResult result = SearchLinearization(*this, budget);
+  SearchResult result = SearchLinearization(*this, kSearchBudget);
   // Exact traits take time to find, but they decide hard histories and make the evidence much
   // shorter.
   if (result.verdict != Verdict::kLinearizable) DeriveTraits();
   if (result.verdict == Verdict::kUndecided && !traits_.empty())
-    result = SearchLinearization(*this, budget);
+    result = SearchLinearization(*this, kSearchBudget);
   Tally& tally = judge.tally("linearizability");
   if (tally.ExemptIf(result.verdict == Verdict::kUndecided, "undecided")) {
     return judge.Fail(kHistoryUndecided,
@@ -74,7 +88,7 @@ void HistoryBase::Check(Judge& judge, Trace* trace) {
   }
   tally.Judged();
   if (result.verdict == Verdict::kLinearizable) return;
-  const WrongPart part = FindWrongPart(*this, budget);
+  const WrongPart part = FindWrongPart(*this, kSearchBudget);
   Evidence evidence;
   for (const StateId state : part.before)
     evidence.before += (evidence.before.empty() ? "" : " or ") + ShowState(state);

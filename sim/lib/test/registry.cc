@@ -1,6 +1,7 @@
 #include <paxsim/detail/registry.h>
 #include <paxsim/os.h>
 #include <paxsim/runtime/command_line.h>
+#include <paxsim/search.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -197,8 +198,9 @@ std::string SearchSeeds(const TestCase& test) {
       if (thorough ? (seed - first) % kRerunOneIn != 0 : seed != first) continue;
       if (std::string difference = CheckRepeats(test, seed, result); !difference.empty())
         return difference;
-    } else if (result.failure->oracle == kRunHung) {
-      // Each further run of this seed would take the whole time limit again.
+    } else if (result.failure->oracle == kRunHung ||
+               (result.failure->oracle == kHistoryUndecided && expected.empty())) {
+      // Each further run of this seed would take the whole time limit or budget again.
       return absl::StrFormat("seed %d fails with %s\n%s", seed, TextOf(*result.failure),
                              ReplayCommands(test, seed));
     } else if (expected.empty()) {

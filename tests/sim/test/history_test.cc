@@ -1,4 +1,5 @@
 #include <gmock/gmock.h>
+#include <paxsim/search.h>
 #include <paxsim/test.h>
 
 #include "tests/sim/test/support.h"
@@ -45,24 +46,42 @@ TEST(History, OnlyAnUnknownWriteMayOrMayNotTakeEffect) {
   EXPECT_EQ(WriteAndRead(refused, 0), "");
 }
 
-// The model of a counter to which each operation adds a number.
-struct RunningSum {
-  int Apply(const int& amount) { return sum += amount; }
-  auto operator<=>(const RunningSum&) const = default;
-  int sum = 0;
+// Forty unanswered additions of even numbers, and a read of an odd sum. The search meets few
+// states, but countless ways to each.
+struct EvenAdditions : Steps {
+  uint32_t operations() const override { return 41; }
+  Span SpanOf(uint32_t i) const override { return {i + 1, i < 40 ? Span::kNever : 42}; }
+  StepTraits TraitsOf(uint32_t) const override { return {}; }
+  StateId After(StateId from, uint32_t i) override {
+    ++transitions;
+    return i < 40 ? from + 2 * (i + 1) : from == 801 ? from : kMismatch;
+  }
+  uint64_t transitions = 0;
 };
 
-// No subset of even numbers has an odd sum. The search meets few states, but countless ways to
-// each.
+TEST(History, TheBudgetBoundsTheWorkOfTheSearch) {
+  constexpr uint64_t kBudget = 200'000;
+  EvenAdditions steps;
+  const SearchResult result = SearchLinearization(steps, kBudget);
+  EXPECT_EQ(result.verdict, Verdict::kUndecided);
+  EXPECT_EQ(result.shortage, Shortage::kBudget);
+  EXPECT_LE(steps.transitions, 16 * kBudget);
+}
+
+// More operations are open at once than the search can hold.
 TEST(History, AHistoryThatIsTooHardIsUndecided) {
   EXPECT_THAT(FailureOf([](Sim& sim) {
                 sim.Nodes(1, [](Node&) {});
-                auto& history = sim.Linearizable<RunningSum>();
-                sim.Do(sim.AddClient(), [&](Client& client) {
-                  for (int i = 1; i <= 40; ++i)
-                    history.Record(client, 2 * i, [] { return std::nullopt; });
-                  history.Record(client, 0, [] { return 801; });
-                });
+                auto& history = sim.Linearizable<Register>();
+                int open = 0;
+                const std::function<void(Client&)> read = [&](Client& client) {
+                  history.Record(client, {}, [&] {
+                    if (++open < 260) client.Spawn([&] { read(client); });
+                    client.Sleep(Seconds(1));
+                    return 0;
+                  });
+                };
+                sim.Do(sim.AddClient(), read);
                 sim.Run();
               }),
               testing::StartsWith("linearizability is undecided"));
