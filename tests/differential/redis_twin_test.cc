@@ -105,6 +105,8 @@ std::vector<Argv> DrawSequence(const Family& family, bool counter,
     // Inside a transaction, a blocking command answers at once.
     const bool waits =
         (model::FindCommand(argv[0])->flags & model::kFlagWaits) != 0 && command != nullptr;
+    // WithTrueLags needs the state of the stream.
+    if (argv[0] == "XINFO" && argv.size() > 2) commands.push_back({"XINFO", "STREAM", argv[2]});
     if (waits) commands.push_back({"MULTI"});
     commands.push_back(std::move(argv));
     if (waits) commands.push_back({"EXEC"});
@@ -135,6 +137,29 @@ bool RepliesAgree(const Argv& argv, std::string_view wanted, std::string_view go
          });
 }
 
+// Corrects Redis's `reply` to XINFO in the one case in which our lag differs: the greatest deleted
+// id is not before the group's position, and is before the first entry. The group has exactly the
+// remaining entries to read, but Redis 7.0 counts the removed ones too. `stream` is Redis's reply
+// to XINFO STREAM.
+std::string WithTrueLags(const std::string& reply, const std::string& stream) {
+  using Id = std::pair<uint64_t, uint64_t>;
+  const auto id_after = [](Argv::const_iterator name) {
+    return Id(std::stoull(name[2]), std::stoull(name[2].substr(name[2].find('-') + 1)));
+  };
+  const Argv head = absl::StrSplit(stream, "\r\n");
+  const auto field = [&](const char* name) { return std::ranges::find(head, name); };
+  if (field("max-deleted-entry-id") == head.end()) return reply;
+  const Id deleted = id_after(field("max-deleted-entry-id"));
+  if (deleted == Id() || deleted >= id_after(field("recorded-first-entry-id"))) return reply;
+  Argv lines = absl::StrSplit(reply, "\r\n");
+  Id position;
+  for (auto line = lines.begin(); line != lines.end(); ++line) {
+    if (*line == "last-delivered-id") position = id_after(line);
+    if (*line == "lag" && position <= deleted) line[1] = field("length")[1];
+  }
+  return absl::StrJoin(lines, "\r\n");
+}
+
 class RedisTwin : public ServerTest {
  protected:
   RedisTwin() { ours_ = Connect(); }
@@ -160,16 +185,14 @@ class RedisTwin : public ServerTest {
     const auto wanted = SplitReplies(redis), got = SplitReplies(ours);
     if (wanted.size() != count || got.size() != count) return "the number of replies is wrong";
     std::string story = "RESP" + protocol;
-    bool has_deleted = false;
     for (size_t i = 0; i < commands.size(); ++i) {
       story += "\n" + LineOf(commands[i]);
-      // Once entries were deleted, Redis 7.0 may count trimmed ones in the lag of a group.
-      has_deleted |= (commands[i][0] == "XDEL" && got[i + 2] != ":0\r\n") ||
-                     (commands[i][0] == "XSETID" && got[i + 2] == "+OK\r\n");
-      if (has_deleted && got[i + 2].find("\nlag\r") != std::string_view::npos) continue;
+      std::string expected(wanted[i + 2]);
+      if (commands[i][0] == "XINFO" && i > 0)
+        expected = WithTrueLags(expected, std::string(wanted[i + 1]));
       // The reply of EXEC is "*1\r\n", followed by the reply of the command before it.
       const size_t is_exec = commands[i][0] == "EXEC" ? 1 : 0;
-      if (RepliesAgree(commands[i - is_exec], wanted[i + 2].substr(4 * is_exec),
+      if (RepliesAgree(commands[i - is_exec], expected.substr(4 * is_exec),
                        got[i + 2].substr(4 * is_exec), took_ms))
         continue;
       return story + "\nRedis: " + testing::PrintToString(wanted[i + 2]) +
@@ -182,6 +205,16 @@ class RedisTwin : public ServerTest {
   RedisProcess redis_;
   std::unique_ptr<Wire> ours_;
 };
+
+TEST_F(RedisTwin, LagsAgreeAfterEachDeletion) {
+  std::vector<Argv> commands = DrawSequence({"streams: groups"}, false, {});
+  for (const char* id : {"1-0", "1-1", "1-2", "1-4", "1-3", "1-5"}) {
+    commands.push_back({"XDEL", "{t}a", id});
+    commands.push_back({"XINFO", "STREAM", "{t}a"});
+    commands.push_back({"XINFO", "GROUPS", "{t}a"});
+  }
+  EXPECT_EQ(FindDifference(commands, "2"), "");
+}
 
 TEST_F(RedisTwin, RepliesAreRedissByteByByte) {
   const auto seed =

@@ -181,7 +181,9 @@ std::span<const CommandSpec> StreamInfos() {
   static constexpr CommandSpec kRows[] = {
       {"xinfo", -3, kRead, 2, 2, 1, CommandGroup::kStream, "5.0.0",
        "Describes a stream, its groups, or the consumers of a group", EvaluateXinfo, 0,
-       "There is no radix tree: its figures are what it would be with full leaves",
+       "There is no radix tree: its figures are what it would be with full leaves. If all deleted "
+       "entries precede the first one, a group that is behind them lags by the length of the "
+       "stream; Redis 7.0 may report more",
        "CONSUMERS <key> <group>\n    The consumers of a group.\n"
        "GROUPS <key>\n    The groups of a stream.\n"
        "STREAM <key> [FULL [COUNT <count>]]\n    The stream itself; with all groups and entries."},
