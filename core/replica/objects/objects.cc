@@ -14,6 +14,23 @@
 #include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
+namespace {
+
+// PendingWatch knows only the objects in memory. So an object that is evicted while it is watched
+// gets a timer of its own, which loads it again if its entry may still be undecided.
+void SettleAfterEviction(ShardCore* core, Objects* objects, const Object& evicted) {
+  auto settle = [core, objects, name = evicted.name, entry = evicted.log().pending_entry()] {
+    const auto stored = core->seam.store->SummaryOf(name);
+    if (stored.has_value() && stored->chosen >= entry) return;
+    Object* const object = objects->Get(name);
+    if (object != nullptr && object->log().pending_entry() == entry)
+      objects->pending.Settle(*object);
+  };
+  core->seam.executor->After(std::max(Duration(), evicted.host.settle_at - core->Now()),
+                             core->Guarded(std::move(settle)));
+}
+
+}  // namespace
 
 // --- loading and eviction
 
@@ -129,6 +146,7 @@ void Objects::EndTurn() {
     SOMETIMES_IF(IsLinked<NoticeTag>(object), kNoticeSentOnEviction);
     if (forms.SaveInRow(object)) return;
     DECISION(object.name, "evicts the object from memory at entry {}", object.log().chosen());
+    if (IsLinked<SettleTag>(object)) SettleAfterEviction(core_, this, object);
     // A replica that has lost its disk learns of a new object only from this notice.
     notices_.Send(object);
     if (!object.log().needs_mark()) return;

@@ -28,6 +28,22 @@ TEST(Objects, OneThatComesBackIntoMemoryHasItsPendingEntry) {
   EXPECT_TRUE(replica.objects.Get("k")->log().HoldsPendingValue());
 }
 
+TEST(Objects, APendingEntryIsSettledAlthoughItsObjectWasEvicted) {
+  LoneOptions options;
+  options.shard.resident_objects_max = 0;
+  LoneReplica replica(options);
+  replica.Accept("k", 1, storage::MakeValue(1, "v"));
+  replica.objects.pending.Watch(*replica.objects.Get("k"));
+  replica.Sync();
+  replica.objects.EndTurn();
+  ASSERT_EQ(replica.objects.Peek("k"), nullptr);
+  replica.network.TakeAll();
+  replica.Run(options.shard.settle_after / 2);
+  EXPECT_TRUE(replica.network.Take<ReadQuery>().empty());
+  replica.Run(options.shard.settle_after);
+  EXPECT_FALSE(replica.network.Take<ReadQuery>().empty());
+}
+
 // The other replica knew that all nodes read the format. An older program must refuse this folder
 // from now on.
 TEST(Objects, AValueInANewerDataFormatRaisesThatOfTheFolderFirst) {
