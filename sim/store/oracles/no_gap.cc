@@ -20,6 +20,7 @@
 
 #include "absl/container/node_hash_map.h"
 #include "core/base/threshold.h"
+#include "core/cluster/declared_objects.h"
 #include "core/cluster/placement.h"
 #include "core/paxos/group.h"
 #include "core/replica/context/shard_options.h"
@@ -348,6 +349,8 @@ class NoGap final : public Oracle {
   // Until this time, a message between healthy nodes may wait long behind others in its connection.
   Instant congested_until_;
   Instant turned_away_at_;  // when a replica last refused a forwarded request
+  // When any node first served a declared prefix, which shows that the cluster has adopted them.
+  std::optional<Instant> adopted_at_;
   paxsim::Tally& tight_bound_ = tally("tight bound");
   paxsim::Tally& refusals_ = tally("refusals");
   PerReplica<std::unique_ptr<Answers>> answers_;
@@ -480,11 +483,13 @@ void NoGap::OnSend(const Hop& hop, const Message& message) {
       reply->result.outcome == Outcome::kRefused)
     turned_away_at_ = Now();
   if (!bounds_.has_narrow_connections || !bounds_.idle.has_value()) return;
+  if (std::max(health_->UpFrom(hop.from), health_->UpFrom(hop.to)) > Now()) return;
+  // A connection with a full queue drops the message, which is sent again after a time-out.
+  if (cluster().Underway(hop) >= THRESHOLD(kLinkQueueBytes, UINT64_MAX).value())
+    congested_until_ = std::max(congested_until_, Now() + bounds_.timing.settings->resend_after);
   cluster().AfterEvent([this, hop] {
     const Duration queued = Microseconds(static_cast<int64_t>(cluster().Underway(hop)));
-    if (queued > *bounds_.idle / 2 &&
-        std::max(health_->UpFrom(hop.from), health_->UpFrom(hop.to)) <= Now())
-      congested_until_ = std::max(congested_until_, Now() + queued);
+    if (queued > *bounds_.idle / 2) congested_until_ = std::max(congested_until_, Now() + queued);
   });
 }
 
@@ -689,6 +694,8 @@ void Answers::End(const ServedCall& call, const Result& result, Instant now) {
   if (timed_out || (!done && wait.forwarded)) failed_at_ = now;
   if (!asked.waits) stream.open.extract(asked.slot);
   if (!done) return;
+  if (result.version != EntryId() && asked.object.starts_with(kPrefixMarker))
+    no_gap_->adopted_at_ = no_gap_->adopted_at_.value_or(now);
   if (is_judged && no_gap_->OwesFrom(node_, shard_, asked.slot) <= asked.at) {
     const Duration took = now - asked.at;
     no_gap_->Note(no_gap_->HoldersOf(shard_, asked.slot), asked.at,
@@ -822,6 +829,11 @@ Exemption Answers::FindReasonToRefuse(const Asked& asked, const WaitSummary& wai
   if (const Exemption disturbance = FindDisturbance(asked)) return disturbance;
   const GapBounds& bounds = no_gap_->bounds_;
   const ShardOptions& settings = *bounds.timing.settings;
+  // A new cluster refuses the keys of its declared prefixes until all members have agreed on them,
+  // and the node has read the result (docs/SINGLE_OBJECTS.md).
+  if (asked.object.starts_with(kPrefixMarker) &&
+      asked.at < no_gap_->adopted_at_.value_or(now) + bounds.silence)
+    return "the cluster is adopting the declaration of the key";
   if (MayBeOverloaded(settings, wait.crowd, no_gap_->waits_.objects())) return kQueuesFull;
   // Proposals that have timed out take room in the backlog, which matters only if that is small.
   const Instant owes_from = no_gap_->OwesFrom(node_, shard_, asked.slot);
