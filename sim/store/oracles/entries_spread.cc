@@ -5,7 +5,6 @@
 //
 // 1. Every replica learns a chosen entry.
 // 2. A replica that has accepted a value learns the outcome, even if the proposer has failed.
-//    This holds while the object stays in memory.
 #include <algorithm>
 #include <map>
 
@@ -34,6 +33,15 @@ class EntriesSpread final : public Oracle {
 
   void OnMembers(NodeId, ShardId shard, const Configuration& members) override {
     if (members.changed()) changed_at_[shard] = Now();
+  }
+
+  void OnDeliver(const Hop& hop, const Message&) override {
+    if (!HasSmallBacklog(*cluster().options().shard)) return;
+    cluster().AfterEvent([this, &self = cluster().replica(hop.to, hop.shard)] {
+      if (self.shard() != nullptr &&
+          self.shard()->backlog_bytes() > cluster().options().shard->backlog_bytes_max)
+        full_at_[self] = Now();
+    });
   }
 
   void OnTick(ObservedReplica& self) override {
@@ -77,22 +85,17 @@ class EntriesSpread final : public Oracle {
     };
     if (!is_healthy(self.node())) return kRecentFault;
     const auto healthy = static_cast<size_t>(std::ranges::count_if(holders, is_healthy));
-    if (expected.has_accepted && !MayHaveEvicted(from))
-      return healthy * 2 > holders.size() ? nullptr : kNoHealthyMajority;
-    if (!expected.is_chosen) return "no timer runs for a value that has left the memory";
+    if (expected.has_accepted) return healthy * 2 > holders.size() ? nullptr : kNoHealthyMajority;
+    if (!expected.is_chosen) return "the replica has promised a higher ballot";
     // The replica depends on one commit notice, which nobody repeats.
     if (healthy < holders.size()) return kRecentFault;
     if (from < Instant()) return kClusterStarts;
-    if (HasSmallBacklog(*cluster().options().shard)) return "a full backlog may drop the entry";
+    const auto was_full = [&](NodeId node) {
+      return full_at_[cluster().replica(node, self.shard_id())] > from;
+    };
+    if (std::ranges::any_of(holders, was_full)) return "a full backlog may drop the entry";
     return MadeRareChoice(cluster(), from, {RareChoice::kNoticeIgnored}) ? kRareChoiceMade
                                                                          : nullptr;
-  }
-
-  bool MayHaveEvicted(Instant since) const {
-    const ShardOptions& settings = *cluster().options().shard;
-    return settings.resident_objects_max < ShardOptions().resident_objects_max ||
-           settings.resident_bytes_max < ShardOptions().resident_bytes_max ||
-           MadeRareChoice(cluster(), since, {RareChoice::kEvictAtOnce});
   }
 
   void Check(const ObservedReplica& self, const std::string& object, const Expected& expected) {
@@ -106,6 +109,7 @@ class EntriesSpread final : public Oracle {
 
   const Duration bound_ = SpreadBoundOf(cluster().options());
   PerReplica<std::map<std::string, Expected>> newest_;
+  PerReplica<Instant> full_at_;            // when a message last met a full backlog
   std::map<ShardId, Instant> changed_at_;  // when a replica last began to use new members
 };
 STORE_ORACLE(EntriesSpread, "entries spread by themselves",

@@ -39,13 +39,21 @@ class PromptAnswers final : public Oracle {
   }
 
   void OnDeliver(const Hop& hop, const Message& message) override {
-    if (std::holds_alternative<Heartbeat>(message.body)) return OnHeartbeat(hop, message);
+    if (std::holds_alternative<Heartbeat>(message.body)) OnHeartbeat(hop, message);
+    const Shard* const shard = cluster().replica(hop.to, hop.shard).shard();
+    if (shard == nullptr || message.configuration <= shard->configuration().id) return;
+    Node& node = nodes_[hop.to];
+    const bool has_room =
+        node.early_messages[hop.shard]++ < THRESHOLD(kEarlyMessages, UINT64_MAX).value();
     const auto* query = std::get_if<ReadQuery>(&message.body);
-    const Shard* const shard =
-        query == nullptr ? nullptr : cluster().replica(hop.to, hop.shard).shard();
-    if (shard == nullptr || !shard->is_member()) return;
-    if (message.configuration == shard->configuration().id.Next())
-      nodes_[hop.to].early[hop.shard].push_back({hop.from, message.configuration, *query, Now()});
+    if (query != nullptr && shard->is_member() &&
+        message.configuration == shard->configuration().id.Next())
+      node.early[hop.shard].push_back({hop.from, message.configuration, *query, Now(), has_room});
+  }
+
+  void OnFirstLearnt(const ObjectTrack& object, EntryId, const Value& value) override {
+    if (StringBytes(value) > cluster().options().shard->small_value_bytes_max)
+      large_.insert(object.name);
   }
 
   void OnMembers(NodeId node, ShardId shard, const Configuration& members) override {
@@ -53,17 +61,13 @@ class PromptAnswers final : public Oracle {
     for (const NodeId other : cluster().all_nodes())
       nodes_[node].told_unheard.erase(Hop{node, shard, other}.Key());
     const std::vector<Early> early = std::exchange(nodes_[node].early[shard], {});
-    // With low limits, a replica may drop a query that comes before its configuration, or hold back
-    // a large answer. Rule 2 is not checked then.
-    const ShardOptions& settings = *cluster().options().shard;
-    const bool has_low_limits =
-        IS_LOWERED(kEarlyMessages) ||
-        settings.small_value_bytes_max < ShardOptions().small_value_bytes_max;
+    nodes_[node].early_messages.erase(shard);
     for (const Early& one : early) {
       if (one.configuration != members.id || !members.Holds(node, one.query.object)) continue;
-      if (Judges(tally("early queries"), has_low_limits
-                                             ? "a low limit may drop the query or delay its answer"
-                                             : DisturbanceSince(cluster(), one.arrived_at))) {
+      Tally& queries = tally("early queries");
+      if (!queries.ExemptIf(!one.has_room, "too many messages wait for the configuration") &&
+          !queries.ExemptIf(large_.contains(one.query.object), "a large answer may be held back") &&
+          Judges(queries, DisturbanceSince(cluster(), one.arrived_at))) {
         due_.insert({one.from, one.query.round, one.query.object});
       }
     }
@@ -80,12 +84,15 @@ class PromptAnswers final : public Oracle {
     ConfigurationId configuration;
     ReadQuery query;
     Instant arrived_at;
+    bool has_room;  // whether the receiver could keep one more message
   };
   struct Node {
     // A heartbeat tells a peer whether its messages reach the sender. This set holds the links to
     // the peers that this node has last told that they do not. Hop::Key identifies a link.
     std::set<uint64_t> told_unheard;
     std::map<ShardId, std::vector<Early>> early;
+    // The number of messages of any kind that wait for the next configuration.
+    std::map<ShardId, uint64_t> early_messages;
   };
 
   void OnHeartbeat(const Hop& hop, const Message& message) {
@@ -105,6 +112,7 @@ class PromptAnswers final : public Oracle {
   }
 
   std::map<NodeId, Node> nodes_;
+  std::set<std::string> large_;  // the objects that have had a large value
   // True while the current event still has to answer a heartbeat.
   bool owes_heartbeat_ = false;
   // The read queries that the current event still has to answer, as (sender, round, object).

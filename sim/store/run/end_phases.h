@@ -28,8 +28,7 @@ ORACLE_PROMISE(
 void ReadAllKeys(World& world, const WorkloadSpec& spec, bool at_every_replica);
 
 // Returns null if the idle, repair and failover phases can be run on `world`: no node runs another
-// build in a separate process, the links lose nothing, and no node has damage that it may be unable
-// to repair.
+// build in a separate process, and no node has damage that it may be unable to repair.
 Exemption FindObstacleToEndPhases(World& world);
 
 // Returns true if the cluster has at least three nodes, all in one region.

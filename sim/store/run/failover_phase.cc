@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/replica/requests/evaluator.h"
 #include "sim/store/run/end_phases.h"
 
 namespace paxosstore::sim {
@@ -20,6 +21,8 @@ constexpr int kWarmUpRequests = 24;
 // A case fails only if the failover is too slow in each of this many trials.
 constexpr int kTrials = 3;
 constexpr Duration kRestAfterRequest = Milliseconds(20);
+// A token may be a second ahead, so two clocks with smaller errors cannot make a request expire.
+constexpr int64_t kClockErrorMaxMs = 400;
 
 // One failover case. The node `asked` receives a request just after the node `dead` has stopped.
 // The node `writer` has written the key before.
@@ -76,23 +79,29 @@ class FailoverPhase {
 
   void Check(const FailoverCase& one) {
     paxsim::Tally& tally = world_.judge().tally(kFailoverName);
-    // A replica does not repeat a write whose token is far from its own time.
-    const bool needs_token =
-        one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) == 0;
-    if (tally.ExemptIf(needs_token && world_.clocks_were_wrong(),
-                       "a forwarded write meets wrong clocks"))
-      return;
     Duration delay;
     for (int trial = 0; trial < kTrials; ++trial) {
       RestartAll();
       if (tally.ExemptIf(!CanVote(one), "a replica has found damage at its restart")) return;
       delay = MeasureDelay(one);
       if (delay <= DelayMax(one)) return tally.Judged();
+      if (tally.ExemptIf(last_reason_ == kTokenAhead && SeveralClocksAreWrong(),
+                         "several wrong clocks have made the write expire"))
+        return;
     }
     world_.Abort(kFailoverName, std::string(one.writes ? "a write" : "a read") + " at n" +
                                     ToString(one.asked) + " takes " + ToString(delay) +
                                     " longer when n" + ToString(one.dead) + " has stopped; " +
                                     ToString(DelayMax(one)) + " are allowed");
+  }
+
+  // Wrong clocks may make a request expire, but a single one must do no harm (docs/OPERATIONS.md).
+  bool SeveralClocksAreWrong() {
+    const int64_t true_ms = SimClock::kWallStart.ms + world_.now().ns / 1'000'000;
+    const auto is_wrong = [&](NodeId node) {
+      return std::abs(world_.clock(node).WallNow().ms - true_ms) > kClockErrorMaxMs;
+    };
+    return std::ranges::count_if(world_.nodes(), is_wrong) > 1;
   }
 
   // After the restart, no earlier fault affects the nodes' estimates of round trips.
@@ -135,10 +144,12 @@ class FailoverPhase {
     ReplicaHost& host = world_.HostOf(node, key);
     if (!host.serves()) return limit;
     const Instant began = world_.now();
-    const auto outcome = std::make_shared<std::optional<Outcome>>();
-    host.Submit(std::move(request), [outcome](const Result& result) { *outcome = result.outcome; });
-    world_.RunUntil([&] { return outcome->has_value(); }, limit);
-    const Duration took = *outcome == Outcome::kOk ? world_.now() - began : limit;
+    const auto answer = std::make_shared<std::optional<Result>>();
+    host.Submit(std::move(request), [answer](const Result& result) { *answer = result; });
+    world_.RunUntil([&] { return answer->has_value(); }, limit);
+    const bool is_done = answer->has_value() && (*answer)->outcome == Outcome::kOk;
+    const Duration took = is_done ? world_.now() - began : limit;
+    last_reason_ = answer->has_value() ? (*answer)->reason : "";
     world_.RunFor(kRestAfterRequest);
     return took;
   }
@@ -149,6 +160,7 @@ class FailoverPhase {
 
   World& world_;
   StoreInjector& injector_;
+  std::string last_reason_;  // why the last request has failed, if it has
   RandomStream random_{SubSeed(world_.seed(), "failover phase"), nullptr};
   const Duration one_way_ = random_.Between(kOneWayMin, kOneWayMax);
 };

@@ -141,7 +141,6 @@ Duration IdleTimeMax(World& world) {
 
 Exemption FindObstacleToEndPhases(World& world) {
   if (world.options().guests != nullptr) return kOtherBuild;
-  if (world.options().link.loss.numerator != 0) return kLossyLinks;
   if (!world.majority_undamaged()) return kMajorityDamaged;
   const auto is_undamaged = [&](NodeId node) { return world.undamaged(node); };
   return std::ranges::all_of(world.nodes(), is_undamaged) ? nullptr

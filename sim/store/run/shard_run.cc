@@ -85,7 +85,8 @@ class ShardRun final : public ScenarioRun {
   ClientPool clients_;
   // The number of messages that had been sent when the faults and the buggify points were stopped.
   std::optional<uint64_t> messages_at_healing_;
-  ClientCounters before_calm_;  // the counters at the start of the calm phase
+  std::optional<uint64_t> round_at_healing_;  // the highest round of any ballot at that time
+  ClientCounters before_calm_;                // the counters at the start of the calm phase
   bool expects_answers_ = false;
   bool has_converged_ = false;
 };
@@ -93,6 +94,7 @@ class ShardRun final : public ScenarioRun {
 Duration ShardRun::BeginGrace(Duration grace) {
   cuts_.Heal();
   messages_at_healing_ = world_.network().total().sent;
+  round_at_healing_ = HighestRound(world_.oracles().ledger());
   // A link is down until its connection has been made again, which may outlast a short grace
   // period.
   Duration length = grace;
@@ -205,9 +207,13 @@ void ShardRun::CheckBudgets() {
   spent.messages = sent - (has_repeated ? messages_at_healing_.value_or(sent) : 0);
   judge().tally(kBudgetsName).Judged(spent.messages);
   if (has_repeated) judge().tally(kBudgetsName).Exempt(kRareChoiceMade, sent - spent.messages);
-  if (Judges(judge().tally(std::string(kBudgetsName) + ": ballots"),
-             has_hurried ? kRareChoiceMade : nullptr))
-    spent.highest_round = HighestRound(world_.oracles().ledger());
+  const uint64_t rounds = HighestRound(world_.oracles().ledger());
+  const uint64_t hurried = has_hurried ? std::min(rounds, round_at_healing_.value_or(rounds)) : 0;
+  spent.highest_round = rounds - hurried;
+  paxsim::Tally& ballots = judge().tally(std::string(kBudgetsName) + ": ballots");
+  // The intervals before and after the healing are one case each.
+  ballots.JudgedUnless(has_hurried, kRareChoiceMade);
+  if (round_at_healing_.has_value()) ballots.Judged();
   spent.resident_beyond = world_.resident_beyond();
   const std::optional<std::string> over = OverBudget(spent);
   if (over.has_value()) judge().Fail(kBudgetsName, *over);
@@ -219,6 +225,9 @@ void ShardRun::EndPhases() {
     if (obstacle != nullptr) judge().tally(oracle).Exempt(obstacle);
     return obstacle == nullptr;
   };
+  // The bounds of these phases leave no time for lost messages.
+  if (LinkOptions links = world_.options().link; std::exchange(links.loss, {}).numerator != 0)
+    world_.SetAllLinks(links);
   if (scenario_.idle) {
     Judges(judge().tally(kBackgroundWorkEndsName), obstacle);
     if (Judges(judge().tally(kIdleName), obstacle)) RunIdlePhase(world_);
