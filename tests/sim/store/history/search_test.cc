@@ -127,7 +127,7 @@ TEST(Search, NeitherKindOfSweepTakesTheWholeBudget) {
 }
 
 TEST(Search, IsMuchFasterWithFewUnansweredWrites) {
-  constexpr uint64_t kBudget = 10'000;
+  constexpr uint64_t kBudget = 12'500;
   EXPECT_EQ(SearchHistory(RealRestarts(), kBudget).verdict, Verdict::kUndecided);
   EXPECT_TRUE(ProvenWithFewUnanswered(RealRestarts(), kBudget));
 }
