@@ -51,7 +51,7 @@ phases { faults: "1s" grace: "500ms" calm: "200ms" }
 END
 expect AllKeysSurviveRestoreAndRecover 0 'procedure: recover' run "$work/copies.textproto"
 expect AChangedKeyIsFound 1 "the key 'op:jobs'" run "$work/copies.textproto" --bug RestoreOmitsDeliveries
-expect ARefusedRestoreIsFound 1 'would hold more than' run "$work/copies.textproto" --bug RestoreHasClientLimits
+expect ARefusedRestoreIsFound 1 'would hold more than' run "$work/copies.textproto" --seed 2 --bug RestoreHasClientLimits
 
 cat >"$work/tls.textproto" <<'END'
 level: "nodes"
