@@ -53,10 +53,11 @@ bool ForwardedRequest::IsProbed() const {
 Duration ForwardedRequest::Await(FailureDetector& detector, Network& network, Instant now,
                                  Duration usual, Duration timeout) {
   if (now >= timeout_at) timeout_at = now + Timeout(usual, timeout);
+  const bool is_probed = IsProbed();
   DECISION(query.request.object,
            "gives node {} another {} to answer attempt {} (usual: {}, probed: {})", asked,
-           timeout_at - now, attempts, usual, IsProbed());
-  if (!IsProbed()) return timeout_at - now;
+           timeout_at - now, attempts, usual, is_probed);
+  if (!is_probed) return timeout_at - now;
   SendProbe(detector, network, asked, query.request.object, usual, now);
   return std::min(timeout_at - now, detector.Timeout(asked));
 }

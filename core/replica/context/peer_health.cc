@@ -12,12 +12,13 @@
 namespace paxosstore {
 namespace {
 
+constexpr auto kManyQueries = THRESHOLD(kUnansweredQueries, uint64_t{32});
+
 // Returns how long an answer may take because of queueing. With many queries in flight, an answer
 // is late because it waits behind the others. If even the nearest replicas take that long, asking
 // more replicas only adds to the load.
 Duration QueueTime(const PeerHealth& health, const Group& group, const ShardOptions& options) {
-  constexpr auto kMany = THRESHOLD(kUnansweredQueries, uint64_t{32});
-  if (health.detector.backlog() < kMany) return {};
+  if (health.detector.backlog() < kManyQueries.value()) return {};
   return std::min(health.RoundTrip(group) * 2, options.resend_after);
 }
 
@@ -73,6 +74,8 @@ ReplicaSet PeerHealth::Silent(const Group& group) const {
 }
 
 Duration PeerHealth::AnswerTime(const Group& group) const {
+  // QueueTime must not count the crossing, because a DECISION calls it through Silent.
+  (void)CROSSES(kUnansweredQueries, detector.backlog() >= kManyQueries.value());
   Duration of_all, of_asked;
   for (const NodeId node : group.Nodes()) {
     if (node == group.SelfId() || IsSilent(node)) continue;

@@ -64,11 +64,13 @@ void ObjectElements::OnTimer() {
     Object& object = unapplied_.front();
     unapplied_.pop_front();
     if (applier.BringUp(object) != Applier::Level::kBehind) continue;
+    // HasRoom counts a rare branch, so it must be called whether or not decisions are recorded.
+    const bool has_room = copies.HasRoom();
     DECISION(object.name, "lacks elements of entry {} (may start a copy now: {})",
-             object.log().chosen(), copies.HasRoom());
+             object.log().chosen(), has_room);
     // The entries in memory can go: the copy fetches their effects together with the missing ones.
     object.engine.unapplied.clear();
-    if (copies.HasRoom()) copier.Start(object, /*wanted=*/false);
+    if (has_room) copier.Start(object, /*wanted=*/false);
   }
 }
 

@@ -94,7 +94,7 @@ void Sender::Send(Object& object, ProtocolStep::Send& send) {
     const Group& group = object.log().group();
     if ((group.IndexOf(send.to) + group.size - group.self) % group.size >= group.Majority()) return;
   }
-  DECISION_IF(IsLarge(send.message), object.name,
+  DECISION_IF(ValueBytes(send.message) > core_->options.small_value_bytes_max, object.name,
               "sends a large value of {} bytes to node {} (again: {}, bytes queued: {})",
               ValueBytes(send.message), send.to, send.again,
               core_->seam.network->Underway(send.to));
