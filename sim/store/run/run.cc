@@ -4,6 +4,7 @@
 #include <paxsim/judge.h>
 
 #include <memory>
+#include <utility>
 
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/scenario_run.h"
@@ -43,11 +44,13 @@ Scenario WrittenOut(const Scenario& scenario, const RunReport& report) {
   written.faults = {};
   written.fault_time = report.plan.fault_time.value_or(written.fault_time);
   written.calm_time = report.plan.calm_time;
-  written.event_budget = 0;
+  const uint64_t event_budget = std::exchange(written.event_budget, 0);
   written.events = *report.plan.faults;
   // A latency bound is a statement about the whole load, so the clients keep drawing it.
   if (report.failure.has_value() && report.failure->oracle == kLatencyBoundName) return written;
   written.workload.script = report.operations;
+  // With listed operations, the budget only limits the number of cases of the failover phase.
+  if (written.failover && !report.operations.empty()) written.event_budget = event_budget;
   return written;
 }
 

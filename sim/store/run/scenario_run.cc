@@ -69,7 +69,8 @@ paxsim::SimSetup ScenarioRun::Setup() const {
   return {{.buggify = scenario_.buggify.value_or(Ratio{}),
            .calm_time = scenario_.calm_time,
            .grace = scenario_.grace,
-           .event_budget = scenario_.event_budget,
+           // Listed operations have fixed times, so their phases must not end early.
+           .event_budget = scenario_.workload.script.empty() ? scenario_.event_budget : 0,
            .events_max = UINT64_MAX,
            .unwind = true,
            .buggify_points = BuggifyPoints()},
