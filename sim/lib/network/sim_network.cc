@@ -173,7 +173,10 @@ void NetworkModel::EndSilence(NodeId node) {
   }
 }
 
-bool NetworkModel::blocked(NodeId from, NodeId to) { return LinkOf(from, to).blocked; }
+// The recorder calls this function, so it must not add links: Detach draws once for each of them.
+bool NetworkModel::blocked(NodeId from, NodeId to) {
+  return from.value() < nodes_ && to.value() < nodes_ && LinkOf(from, to).blocked;
+}
 
 void NetworkModel::ResetConnection(NodeId from, NodeId to) {
   ResetSilentConnection(from, to);
