@@ -137,7 +137,9 @@ bool ConnectionModel::WasRefused(const std::set<Name>& objects) const {
     });
   }
   if (IsError(seen_, "CLUSTERDOWN")) return !wire_->IsQuiet();
-  if (seen_.text.ends_with("until all nodes are upgraded")) return !settings().is_upgraded;
+  // A new node has the oldest data format until it has reached all others (storage/FORMAT.md).
+  if (seen_.text.ends_with("until all nodes are upgraded"))
+    return !settings().is_upgraded || !wire_->IsQuiet();
   return HasShape(seen_, "-OVERLOADED|-UNKNOWN|-ERR not done") &&
          !HasShape(seen_, kSelectHasFailed) && !StrContains(seen_.text, "CLIENT ONCE");
 }
