@@ -44,7 +44,7 @@ std::vector<fs::path> SubfoldersOf(const fs::path& folder) {
 // Replaces the names that some oracles had in release 1.0.0, so that its scenario files still load.
 void UpdateOracleNames(std::vector<std::string>* names) {
   for (std::string& name : *names) {
-    if (name == "pipelined commands run in order") name = "pipelines keep their order";
+    if (name == "pipelined commands run in order") name = "replies match their commands";
     if (name == "watch sees every change") name = "WATCH isolates";
     if (name == "scans are complete and end") name = "listings are complete";
   }
