@@ -269,6 +269,7 @@ absl::StatusOr<std::vector<CopiesOfShard>> OpenCopies(System& system,
     ASSIGN_OR_RETURN(const DataPath path, ResolveDataPath(system, data_dir));
     if (!path.file.empty()) return absl::InvalidArgumentError(data_dir + ": is not a directory");
     const absl::StatusOr<DataIdentity> identity = ReadDataIdentity(system, data_dir);
+    if (!absl::IsFailedPrecondition(identity.status())) RETURN_IF_ERROR(identity.status());
     if (identity.ok() && identity->shards != path.shards.size()) {
       return absl::InvalidArgumentError(data_dir + ": has " + std::to_string(path.shards.size()) +
                                         " of " + std::to_string(identity->shards) +

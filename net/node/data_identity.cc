@@ -148,7 +148,12 @@ std::string Whose(const NodeConfig& config) {
 absl::Status CheckIsSupported(System& system, const std::string& folder) {
   const std::string path = folder + "/" + kIdentityFile;
   const absl::StatusOr<std::string> text = ReadWholeFile(system.files(), path);
-  if (!absl::IsNotFound(text.status())) RETURN_IF_ERROR(text.status());
+  if (!text.ok() && !absl::IsNotFound(text.status())) {
+    return absl::Status(
+        text.status().code(),
+        std::string(text.status().message()) +
+            "; if the error persists, use a copy of the directory without this file");
+  }
   return CheckIdentity(path, Parse(text.value_or("")), storage::kDataFormat);
 }
 
