@@ -29,6 +29,8 @@ struct ServerSettings {
   std::string password;
   // If true, nodes with a password also have the users kReaderUser and kTenantUser.
   bool has_limited_users = false;
+  // True if the lifetime of tombstones is so short that nodes remove them during a run.
+  bool removes_tombstones = false;
   bool is_upgraded = false;  // True if no node runs or plays an older version.
   bool forward = true;       // If false, a node answers MOVED for keys that it does not hold.
   bool fan_out = true;       // If false, a node refuses commands on several objects with CROSSSLOT.

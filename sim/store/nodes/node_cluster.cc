@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/match.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/no_secrets.h"
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/oracles/promise.h"
@@ -49,6 +50,8 @@ NodeCluster::NodeCluster(uint64_t seed, WorldOptions world, NodeOptions options,
       replicas_(std::make_unique<NodeReplicas>(this, world_)) {
   hash_.CoverContents();
   options_.server.has_limited_users = true;
+  options_.server.removes_tombstones =
+      world_.shard->tombstone_lifetime < ShardOptions().tombstone_lifetime;
   options_.server.is_upgraded = world_.old_data_format == 0;
   for (uint32_t i = 1; i <= world_.nodes; ++i) AddStation(AddNode(), "n" + std::to_string(i));
   for (const NodeId node : nodes()) {

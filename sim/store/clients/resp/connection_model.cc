@@ -495,6 +495,8 @@ void ConnectionModel::RunExec(const Request&) {
   for (const auto& [name, watch] : transaction.watched) {
     objects.insert(ObjectIn(name.first, name.second));
     may_abort |= watch.may_abort || state_->databases[name.first].has_unknown_writes();
+    // The removal of tombstones aborts the watch of a missing key (docs/OPERATIONS.md).
+    may_abort |= settings().removes_tombstones && !state_->databases[name.first].Has(name.second);
   }
   if (objects.size() > 1) errors.push_back("-CROSSSLOT");
   if (!errors.empty()) return Expect(absl::StrJoin(errors, "|"));
