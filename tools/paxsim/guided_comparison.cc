@@ -37,7 +37,7 @@ struct Discoveries {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Discoveries, runs, seconds, found_at)
 using PlainAndGuided = std::array<Discoveries, 2>;
 
-// A plain and a guided campaign from the same first seed. The runs that they share are made once.
+// This pairs a plain and a guided campaign with one first seed. Their common seeds run only once.
 class CampaignPair {
  public:
   CampaignPair(const GuidedComparison& comparison, const CampaignPlan& plan)

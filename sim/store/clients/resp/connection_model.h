@@ -82,7 +82,7 @@ class ConnectionModel {
 
     std::string subcommand = {};  // in lower case, like words[0]
     Words keys = {};
-    bool is_data = false;  // True unless a node answers the command itself.
+    bool is_data = false;  // True for commands on stored data, such as GET, but not for PING.
   };
   struct Watch {
     size_t number = 0;       // see DatabaseModel::Watch

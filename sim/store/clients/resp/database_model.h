@@ -46,7 +46,7 @@ class DatabaseModel {
   struct Possibility {
     reference::State keys;
     std::set<size_t> applied;                 // the unknown writes that have taken effect
-    std::map<size_t, std::string> unchanged;  // the keys that were not written, by their watch
+    std::map<size_t, std::string> unchanged;  // Maps a watch to its key until that is written.
     friend bool operator==(const Possibility&, const Possibility&) = default;
   };
 

@@ -65,7 +65,7 @@ OperationKind DrawKind(const WorkloadSpec& spec, RandomStream& random) {
   return random.Chance(spec.use.pipelines) ? OperationKind::kPipelined : OperationKind::kPlain;
 }
 
-// Only a quiet cluster owes a conversation all its replies, so a few take place after the faults.
+// Faults excuse missing replies, so clients hold a few more conversations after the faults end.
 OperationKind DrawCalmKind(const WorkloadSpec& spec, RandomStream& random) {
   const bool converses = spec.resp.server_commands.numerator > 0 && random.Below(32) == 1;
   return converses ? OperationKind::kServerCommands : OperationKind::kPlain;
