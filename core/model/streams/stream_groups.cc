@@ -39,7 +39,7 @@ Reply CreateOrSet(const std::vector<std::string>& args, Keyspace& keys, bool cre
       const std::optional<int64_t> read = ParseInt64(args[++i]);
       if (!read.has_value()) return NotAnIntegerError();
       if (*read < -1) return Reply::Error("ERR value for ENTRIESREAD must be positive or -1");
-      if (*read >= 0) entries_read = static_cast<uint64_t>(*read);
+      entries_read = *read < 0 ? std::nullopt : std::optional<uint64_t>(*read);
     } else {
       return SyntaxError();
     }

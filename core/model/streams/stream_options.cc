@@ -85,6 +85,14 @@ std::optional<Reply> ParseStreamRead(std::span<const std::string> args, bool of_
 
 bool ParseTrim(std::span<const std::string> args, size_t& at, TrimOptions& out,
                std::optional<Reply>& error) {
+  if (EqualsIgnoreCase(args[at], "limit") && at + 1 < args.size()) {
+    const std::optional<int64_t> limit = ParseInt64(args[at + 1]);
+    if (!limit.has_value()) error = NotAnIntegerError();
+    if (limit.value_or(0) < 0) error = Reply::Error("ERR The LIMIT argument must be >= 0.");
+    out.limit = static_cast<uint64_t>(limit.value_or(0));
+    at += 2;
+    return true;
+  }
   const bool by_length = EqualsIgnoreCase(args[at], "maxlen");
   if (!by_length && !EqualsIgnoreCase(args[at], "minid")) return false;
   if (out.length.has_value() || out.least.has_value()) {
@@ -109,16 +117,6 @@ bool ParseTrim(std::span<const std::string> args, size_t& at, TrimOptions& out,
     if (!out.least.has_value()) error = InvalidStreamIdError();
   }
   ++at;
-  if (error.has_value() || at + 1 >= args.size() || !EqualsIgnoreCase(args[at], "limit"))
-    return true;
-  const std::optional<int64_t> limit = ParseInt64(args[at + 1]);
-  if (!limit.has_value()) error = NotAnIntegerError();
-  if (limit.value_or(0) < 0) error = Reply::Error("ERR The LIMIT argument must be >= 0.");
-  if (!out.about) {
-    error = Reply::Error("ERR syntax error, LIMIT cannot be used without the special ~ option");
-  }
-  out.limit = static_cast<uint64_t>(limit.value_or(0));
-  at += 2;
   return true;
 }
 

@@ -24,6 +24,10 @@ Reply SmallerIdError() {
       "ERR The ID specified in XADD is equal or smaller than the target stream top item");
 }
 
+Reply ExactTrimWithLimitError() {
+  return Reply::Error("ERR syntax error, LIMIT cannot be used without the special ~ option");
+}
+
 // Parses the id argument of XADD. For "5-*" it returns 5-0, and for "*" 0-0.
 std::optional<StreamId> ParseAddedId(std::string_view text) {
   if (text == "*") return StreamId();
@@ -65,6 +69,7 @@ Reply EvaluateXadd(const Command& command, Keyspace& keys) {
     }
   }
   if (error.has_value()) return *std::move(error);
+  if (trim.limit.has_value() && !trim.about) return ExactTrimWithLimitError();
   if (at + 3 > args.size() || (args.size() - at) % 2 == 0) return WrongArityError("xadd");
   const std::optional<StreamId> given = ParseAddedId(args[at]);
   if (!given.has_value()) return InvalidStreamIdError();
@@ -103,9 +108,11 @@ Reply EvaluateXtrim(const Command& command, Keyspace& keys) {
   TrimOptions trim;
   size_t at = 1;
   std::optional<Reply> error;
-  if (!ParseTrim(args, at, trim, error)) return SyntaxError();
+  while (at < args.size() && !error.has_value()) {
+    if (!ParseTrim(args, at, trim, error)) return SyntaxError();
+  }
   if (error.has_value()) return *std::move(error);
-  if (at < args.size()) return SyntaxError();
+  if (trim.limit.has_value() && !trim.about) return ExactTrimWithLimitError();
   Stream stream(keys, args[0]);
   if (stream.wrong_type()) return WrongTypeError();
   return Reply::Integer(stream.exists() ? static_cast<int64_t>(Trim(stream, trim)) : 0);
