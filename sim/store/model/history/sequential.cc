@@ -21,6 +21,8 @@ reference::Step StepOf(const Operation& operation) {
   if (operation.fate == Fate::kOk) step.replies = &operation.replies;
   // Answers of real nodes come without a version.
   if (operation.version == EntryId()) step.transport = reference::Transport::kResp3;
+  // An answer with a version comes from the level of shards, which has no declared objects.
+  step.may_be_declared = operation.version == EntryId();
   step.time = operation.time;
   return step;
 }

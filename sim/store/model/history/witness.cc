@@ -18,6 +18,23 @@ uint64_t LeastEnd(const HintedVersion& version, size_t logged_done) {
   return least;
 }
 
+// Reduces a long transaction to its first command whose reply is wrong, and advances `*state` to
+// that command. Any other operation is returned unchanged.
+Operation WithoutFittingCommands(const Operation& operation, reference::Possibilities* state) {
+  if (operation.commands.size() <= 3 || operation.replies.size() != operation.commands.size())
+    return operation;
+  reference::Possibilities reached = *state;
+  Operation one = operation;
+  for (size_t i = 0; i < operation.commands.size(); ++i) {
+    one.commands = {operation.commands[i]};
+    one.replies = {operation.replies[i]};
+    if (Replay(one, reached)) continue;
+    *state = std::move(reached);
+    return one;
+  }
+  return operation;
+}
+
 class Witness {
  public:
   // The witness gives up once it has used up `*budget`, in executions of the reference model.
@@ -143,9 +160,11 @@ bool Witness::TryVersion(HintedVersion version, bool reads_first) {
 
 std::string Witness::Obstacle() const {
   constexpr size_t kShownMax = 300;
-  const std::string replies = RepliesInWords(RightReplies(StepOf(*stuck_at_), state_));
-  return "the order of the log fails at " + ToString(*stuck_at_).substr(0, kShownMax) +
-         ", where the model has " + reference::InWords(state_.states[0]).substr(0, kShownMax) +
+  reference::Possibilities state = state_;
+  const Operation rest = WithoutFittingCommands(*stuck_at_, &state);
+  const std::string replies = RepliesInWords(RightReplies(StepOf(rest), state));
+  return "the order of the log fails at " + ToString(rest).substr(0, kShownMax) +
+         ", where the model has " + reference::InWords(state.states[0]).substr(0, kShownMax) +
          " and replies " + replies.substr(0, kShownMax);
 }
 

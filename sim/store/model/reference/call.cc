@@ -123,7 +123,10 @@ Reply Call::Finish(Reply reply) {
 }
 
 void Call::NeedTime() {
-  if (error_.has_value() || !Either(execution_.time.may_be_unknown, true)) return;
+  const TimeBounds& time = execution_.time;
+  // A blocking command may end without having asked for the time.
+  const bool may_go_on = time.now_max >= 0 || execution_.may_have_waited;
+  if (error_.has_value() || !Either(time.may_be_unknown, may_go_on)) return;
   Fail("CLOCKS not done: the clocks of the nodes differ too much to tell what time it is");
 }
 

@@ -31,8 +31,9 @@ struct Execution {
   // True if the model does not know one of the commands or scripts.
   bool unknown_form = false;
   bool may_have_waited =
-      false;                 // False in a script or among several commands, where nothing blocks.
-  bool undecidable = false;  // True if a command has too many possible effects to enumerate.
+      false;  // False in a script or among several commands, where nothing blocks.
+  bool may_be_declared = true;  // See Step::may_be_declared.
+  bool undecidable = false;     // True if a command has too many possible effects to enumerate.
 };
 
 // Parses `text` as a 64-bit integer in canonical decimal form. Returns nullopt for any other text.

@@ -1,4 +1,5 @@
 // The commands for keys of any type.
+#include <algorithm>
 #include <string>
 
 #include "sim/store/model/reference/commands.h"
@@ -37,8 +38,10 @@ Reply Rename(Call& call) {
 Reply Copy(Call& call) {
   const CallOptions options(call, 2, {{"replace"}, {"db", 1}});
   const bool replaces = options.Has("replace");
-  // DB must name the key's own database, and a history does not say which one that is.
-  if (options.Integer("db", -1, 0, 15) >= 0 && call.Either(true, true))
+  // DB must name the key's own database, which is 0 unless the object is declared.
+  const bool may_be_any = call.execution().may_be_declared;
+  options.Integer("db", 0, 0, may_be_any ? 15 : 0);
+  if (call.Either(options.Has("db") && may_be_any, true))
     return call.Fail("ERR DB index is out of range");
   if (call[0] == call[1]) return call.Fail("ERR source and destination objects are the same");
   const Entry* const source = call.Find(call[0]);
@@ -61,15 +64,31 @@ Reply InspectObject(Call& call) {
   return Reply::Bulk(kEncodings[entry->value->index()]);
 }
 
-// The reply is an estimate. It includes the key, and the value of a string with little overhead.
+// Returns the sizes of the elements of a hash or set in ascending order, or the size of a string.
+// The result is empty for the other types, whose overhead has no simple bound.
+std::vector<int64_t> SizesOfParts(const Value& value) {
+  std::vector<int64_t> sizes;
+  if (const auto* const text = std::get_if<std::string>(&value)) sizes = {std::ssize(*text)};
+  if (const Hash* const hash = std::get_if<Hash>(&value)) {
+    for (const auto& [field, text] : *hash) sizes.push_back(std::ssize(field) + std::ssize(text));
+  }
+  if (const Set* const set = std::get_if<Set>(&value)) {
+    for (const std::string& member : *set) sizes.push_back(std::ssize(member));
+  }
+  std::ranges::sort(sizes);
+  return sizes;
+}
+
+// The reply is an estimate from some elements. It includes the key, and has little overhead.
 Reply MemoryUsage(Call& call) {
   call.Keyword(0, {"usage"});
   CallOptions(call, 2, {{"samples", 1}}).Integer("samples", 0, 0);
   const Entry* const entry = call.Find(call[1]);
   if (entry == nullptr) return Reply::Null();
-  const auto* const text = std::get_if<std::string>(entry->value.get());
-  const int64_t least = std::ssize(call[1]) + (text == nullptr ? 1 : std::ssize(*text));
-  return Between(least, text == nullptr ? INT64_MAX : 3 * least + 256);
+  const std::vector<int64_t> sizes = SizesOfParts(*entry->value);
+  const int64_t key = std::ssize(call[1]), count = std::ssize(sizes);
+  if (count == 0) return Between(key + 1, INT64_MAX);
+  return Between(key + count * sizes.front(), 3 * key + count * (2 * sizes.back() + 32) + 224);
 }
 
 }  // namespace

@@ -31,6 +31,8 @@ struct Step {
   const std::vector<model::Reply>* replies = nullptr;
   Transport transport = Transport::kDirect;
   TimeBounds time = {};
+  // False if the object is known to be neither a declared prefix nor a database.
+  bool may_be_declared = true;
 };
 
 // The set of all states in which an object may be after the replies so far, sorted.

@@ -55,6 +55,9 @@ bool Matches(const Reply& expected, const Reply& seen, Transport transport) {
   if (expected.kind == Kind::kDouble) {
     char* end = nullptr;
     const double score = std::strtod(seen.text.c_str(), &end);
+    // The store, unlike Redis 7.0, adds no digits to a short score.
+    const size_t length = expected.text.size();
+    if (transport == Transport::kDirect && length <= 15 && seen.text.size() > length) return false;
     return !seen.text.empty() && *end == '\0' &&
            score == std::strtod(expected.text.c_str(), nullptr);
   }
@@ -74,7 +77,8 @@ bool Matches(const Reply& expected, const Reply& seen, Transport transport) {
 
 Reply ScoreReply(double score) {
   char text[32];
-  std::snprintf(text, sizeof(text), "%.17g", score);
+  std::snprintf(text, sizeof(text), "%.15g", score);
+  if (std::strtod(text, nullptr) != score) std::snprintf(text, sizeof(text), "%.17g", score);
   return Reply::Double(text);
 }
 

@@ -25,8 +25,8 @@ enum class Transport : uint8_t {
 };
 
 // Returns true if the client's reply `seen` is one that the model's reply `expected` stands for.
-// The order of a set, the digits of a score, and the position in a script that an error names do
-// not matter. Neither does the order of a map, except with kDirect.
+// The order of a set and the position in a script that an error names do not matter. Neither do
+// the order of a map and the digits of a score, except with kDirect.
 bool Matches(const Reply& expected, const Reply& seen, Transport transport);
 
 // Returns a reply that stands for every error.

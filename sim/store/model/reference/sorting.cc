@@ -92,9 +92,8 @@ Reply SortKey(Call& call) {
     for (const std::string& pattern : patterns)
       texts.push_back(items.emplace_back(LookUpPattern(call, pattern, element, &tags)).text);
   }
-  // Several tags are allowed within a declared object, and a history does not say whether it is
-  // one.
-  if (call.Either(tags.size() > 1, true))
+  // Several tags are allowed within a declared object.
+  if (call.Either(tags.size() > 1, call.execution().may_be_declared))
     call.Fail("CROSSSLOT SORT would look at keys with another {tag} than the sorted one has");
   if (!options.Has("store")) return Reply::Array(std::move(items));
   call.Put(call[options.At("store")], texts);

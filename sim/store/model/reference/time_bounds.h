@@ -16,7 +16,7 @@ inline constexpr int64_t kFarMs = int64_t{1} << 60;
 
 struct TimeBounds {
   int64_t now_min = -kFarMs;
-  int64_t now_max = kFarMs;
+  int64_t now_max = kFarMs;  // This is negative if the replica certainly did not know the time.
   // The lower bound of the expiry cutoff, in Unix milliseconds. A key whose deadline is not after
   // this time must have expired.
   int64_t expired_min = -kFarMs;
