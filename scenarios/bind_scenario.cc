@@ -176,6 +176,7 @@ void BindWorkload(const Io& io, sim::WorkloadSpec* workload) {
   BindTypes(io, &workload->of_ten);
   BindChance(io, "wrong_type", &workload->wrong_type);
   BindChance(io, "unusual_arguments", &workload->unusual_arguments);
+  io.Number("transaction_length", 0, 1000, &workload->transaction_length);
   io.Time("think", &workload->think);
   BindChance(io, "sticky", &workload->sticky);
   io.Time("latency", &workload->latency.base);

@@ -132,6 +132,8 @@ TEST_F(SentCommands, StockWorkloadsDrawAll) {
   for (uint64_t seed = 1; seed <= kStockSeeds; ++seed) {
     for (const Scenario* swarm : {&shards_, &nodes_}) {
       const WorkloadSpec workload = DrawSwarm(*swarm, seed).workload;
+      // An option does not count as sent if only a random edit has put it into a command.
+      if (workload.transaction_length > 0) continue;
       const CommandMaker maker(&workload);
       for (uint64_t i = 0; i < 200; ++i) Note(maker.Draw(maker.DrawObject(random), i, random));
     }

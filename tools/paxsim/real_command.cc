@@ -100,7 +100,9 @@ int RunSeed(RealFlags& flags, const NamedScenario& named, const std::string& rep
             RealCampaign* campaign) {
   flags.options.folder = MakeFolder(flags.folder);
   if (flags.options.folder.empty()) return kBadUsage;
-  const sim::Scenario drawn = sim::DrawSwarm(named.scenario, flags.seed);
+  sim::Scenario drawn = sim::DrawSwarm(named.scenario, flags.seed);
+  // Real nodes do not report their times, without which a long transaction has too many outcomes.
+  drawn.workload.transaction_length = 0;
   const absl::StatusOr<real::RealReport> report =
       real::RunForReal(drawn, flags.seed, flags.options);
   const int code = report.ok() ? ExitCode(*report) : GiveUp(report.status());

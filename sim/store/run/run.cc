@@ -23,6 +23,8 @@ std::unique_ptr<ScenarioRun> MakeRun(const Scenario& drawn, uint64_t seed,
 RunReport RunScenario(const Scenario& scenario, uint64_t seed, const RunOptions& options) {
   Scenario drawn = DrawSwarm(scenario, seed);
   if (options.guests != nullptr) KeepUsualThresholds(ThresholdInfo::kFormat, &drawn);
+  // Guests do not report their times, without which a long transaction has too many outcomes.
+  if (options.guests != nullptr) drawn.workload.transaction_length = 0;
   const ScopedThresholds thresholds(drawn.thresholds);
   const CheckGuard guard;
   return MakeRun(drawn, seed, options)->Complete(scenario);

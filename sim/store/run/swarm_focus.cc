@@ -23,6 +23,7 @@ constexpr Focus kFocuses[] = {
     {1, DrawThrottledRepairRun},  {2, DrawReplacedMachineRun},
     {3, DrawSlowCopiesRun},       {2, DrawMissedWakeUpsRun},
     {2, DrawLargeCollectionsRun}, {2, DrawTransactionsRun, /*keeps_faults=*/true},
+    {4, DrawLongTransactionsRun},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.

@@ -34,6 +34,7 @@ void DrawInterruptedChangesRun(RandomStream& random, Scenario* scenario);
 void DrawWaitersRun(RandomStream& random, Scenario* scenario);
 void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario);
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario);
+void DrawLongTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawReadersRun(RandomStream& random, Scenario* scenario);
 void DrawBacklogRun(RandomStream& random, Scenario* scenario);
 void DrawLargeCollectionsRun(RandomStream& random, Scenario* scenario);

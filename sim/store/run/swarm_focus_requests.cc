@@ -22,6 +22,27 @@ void UseLargerEngines(storage::EngineOptions* engines) {
   engines->main_delta.delta_bytes_min = 8 << 10;
 }
 
+// Node 1 restarts without a link to node 3. It then knows only two clocks, and they differ.
+void HideTimeFromFirstNode(Scenario* scenario) {
+  scenario->faults["clocks"] = RateOf(2000, 1);
+  const Instant at = Instant() + Seconds(1);
+  const NodeId node(1);
+  FaultPlan& events = scenario->events;
+  events.push_back({.at = at, .kind = faults::kCutLink, .node = node, .nodes = 0b100});
+  events.push_back({.at = at + Milliseconds(100), .kind = faults::kKillProcess, .node = node});
+  events.push_back({.at = at + Milliseconds(101), .kind = faults::kRestart, .node = node});
+}
+
+// Most commands get the same weight. Those that remove a key are rare, and so is XADD with the
+// clock, after which the other ids of the grammar are too small.
+uint32_t WeightInLongTransactions(const CommandForm& form) {
+  // These two show the whole state of a key, before later commands overwrite a mistake.
+  if (form.name == "dump" || form.name == "pexpiretime") return 8;
+  if (IsForAnyType(form.name) || form.name == "xadd/clock") return 1;
+  if (form.name == "xgroup" || form.name == "xreadgroup") return 25;
+  return std::max(form.weight, 10u);
+}
+
 }  // namespace
 
 // Blocked requests wait for rare writes. Either nothing fails, or two nodes are cut off for long.
@@ -74,6 +95,43 @@ void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
                         .mix = {{"incrby", 3}, {"decrby", 3}, {"del", 1u << random.Below(3)}},
                         .think = Milliseconds(10)};
   scenario->workload.use.transactions = {1, 3};
+}
+
+// One client sends long transactions with all data commands. A command costs far less than a
+// request, so these runs execute most of the commands of a campaign.
+void DrawLongTransactionsRun(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  WorldOptions& world = scenario->world;
+  *world.shard = {.anti_entropy_every = Milliseconds(250)};
+  world.link = {};
+  world.disk.sync_latency = DiskOptions().sync_latency;
+  world.disk.free_bytes = UINT64_MAX;
+  world.store.segment_bytes = 256 << 10;
+  UseLargerEngines(&world.engines);
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 1,
+              .objects = 20,
+              .tagged_of_ten = 10,
+              .hot = {},
+              .of_ten = {0, 1, 1, 1, 1, 2, 2},
+              .unusual_arguments = {1, 3},
+              .transaction_length = 170,
+              .sizes = {.value_bytes = 50, .keys_per_tag = 3},
+              .final_reads = true,
+              .think = Milliseconds(25),
+              .nameless = {1, 1}};
+  if (random.Below(3) == 0) workload.sizes.elements = random.Below(2) == 0 ? 4 : 32;
+  workload.sizes.time_to_live = Milliseconds(int64_t{4} << random.Below(12));
+  for (size_t type = 0; type < model::kKeyTypes; ++type) {
+    for (const CommandForm* form : FormsFor(static_cast<model::KeyType>(type))) {
+      const bool is_slow = form->name.starts_with("eval") || form->name.ends_with("/old");
+      if (is_slow || std::ranges::count(workload.mix, form->name, &CommandWeight::command) > 0)
+        continue;
+      workload.mix.push_back({form->name, WeightInLongTransactions(*form)});
+    }
+  }
+  if (random.Below(4) == 0) HideTimeFromFirstNode(scenario);
+  scenario->event_budget = 0;
 }
 
 // One node writes an object without a pause, and the others read it.

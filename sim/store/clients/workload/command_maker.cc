@@ -9,6 +9,7 @@
 #include "core/base/check.h"
 #include "core/base/object_of_key.h"
 #include "core/base/slots.h"
+#include "sim/store/clients/workload/commands/edits.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -103,6 +104,29 @@ size_t DrawWeighted(std::span<const uint32_t> weights, RandomStream& random) {
   size_t place = 0;
   while (at >= weights[place]) at -= weights[place++];
   return place;
+}
+
+// Draws an edited command that a history can hold. A line that does not parse, for example because
+// it names no key, can reach an object only through a script.
+Words DrawEditedLine(const CommandForm& form, const Occurrence& at, RandomStream& random) {
+  Words line = DrawEdited(form, at, random);
+  if (SuitsHistory(line, at)) return line;
+  const bool parses = std::holds_alternative<model::Command>(model::ParseCommand(line));
+  // Scripts are slow, so none is used for a line that only has a wrong number of arguments.
+  if (parses || line.size() < 3 || line[1] == at.key) return DrawCommand(form, at, random).words;
+  Words call = DrawCommand(*FindForm("eval/call"), at, random).words;
+  call.insert(call.end(), line.begin(), line.end());
+  return call;
+}
+
+// Returns `weights` with about half of them set to 0, and a few raised.
+std::vector<uint32_t> DrawSubset(std::vector<uint32_t> weights, RandomStream& random) {
+  constexpr uint32_t kFactors[] = {0, 0, 0, 1, 1, 1, 1, 4};
+  const size_t kept = DrawWeighted(weights, random);
+  for (size_t i = 0; i < weights.size(); ++i) {
+    if (i != kept) weights[i] *= kFactors[random.Below(std::size(kFactors))];
+  }
+  return weights;
 }
 
 }  // namespace
@@ -218,8 +242,56 @@ Words CommandMaker::DrawLine(const CommandForm& form, const Occurrence& at,
   return DrawCommand(form, at, random).words;
 }
 
+// Each transaction has its own subset of the mix, so that, for example, a list can grow without
+// being trimmed. One in four mixes the types. It removes the keys before and afterwards,
+// because a key of a wrong type would make most later commands fail.
+std::vector<model::Command> CommandMaker::DrawLongTransaction(uint32_t object, uint64_t unique,
+                                                              RandomStream& random) const {
+  const auto draw_type = [&] { return static_cast<model::KeyType>(random.Below(weights_.size())); };
+  std::vector<model::Command> commands;
+  const auto add = [&](Words line) {
+    commands.push_back(std::get<model::Command>(model::ParseCommand(std::move(line))));
+  };
+  const bool mixes_types = random.Below(4) == 0;
+  std::vector<Key> keys = keys_[object];
+  const Key& main = keys[random.Below(keys.size())];
+  Words removal = {"DEL"};
+  for (Key& key : keys) {
+    if (mixes_types && &key != &main) key.type = draw_type();
+    removal.push_back(key.name);
+  }
+  if (mixes_types) add(removal);
+  auto weights = weights_;
+  for (std::vector<uint32_t>& of_type : weights) of_type = DrawSubset(of_type, random);
+  for (uint64_t left = 2 + random.Below(spec_->transaction_length); left > 0; --left) {
+    const Key& key = random.Below(2) == 0 ? main : keys[random.Below(keys.size())];
+    size_t other = random.Below(keys.size());
+    while (!mixes_types && keys[other].type != key.type) other = (other + 1) % keys.size();
+    const Occurrence at{.key = key.name,
+                        .other_key = keys[other].name,
+                        .unique = "v" + std::to_string(unique) + "." + std::to_string(left) + ";",
+                        .counter = mixes_types ? random.Below(2) == 0 : IsCounter(object),
+                        .sizes = spec_->sizes,
+                        .type = mixes_types && random.Below(6) == 0 ? draw_type() : key.type};
+    const CommandForm& form =
+        *FormsFor(at.type)[DrawWeighted(weights[static_cast<size_t>(at.type)], random)];
+    const bool edits = !form.name.starts_with("eval") && random.Below(3) == 0;
+    // The reply of PERSIST shows whether the command has kept the time to live.
+    const bool checks_expiry = random.Below(12) == 0;
+    const std::string& checked = random.Below(4) == 0 ? at.other_key : at.key;
+    if (checks_expiry) add({"EXPIRE", checked, "1000"});
+    for (int times = form.note == "grows" && random.Below(8) == 0 ? 12 : 1; times > 0; --times)
+      add(edits ? DrawEditedLine(form, at, random) : DrawLine(form, at, random));
+    if (checks_expiry) add({"PERSIST", checked});
+  }
+  if (mixes_types) add(removal);
+  return commands;
+}
+
 std::vector<model::Command> CommandMaker::Draw(uint32_t object, uint64_t unique,
                                                RandomStream& random) const {
+  if (spec_->transaction_length > 0 && IsTagged(*spec_, object))
+    return DrawLongTransaction(object, unique, random);
   std::vector<model::Command> commands;
   const auto add = [&] {
     const Occurrence at = DrawOccurrence(object, unique, random);

@@ -48,6 +48,8 @@ class CommandMaker {
   Occurrence DrawOccurrence(uint32_t object, uint64_t unique, RandomStream& random) const;
   const CommandForm& DrawFromMix(model::KeyType type, RandomStream& random) const;
   Words DrawLine(const CommandForm& form, const Occurrence& at, RandomStream& random) const;
+  std::vector<model::Command> DrawLongTransaction(uint32_t object, uint64_t unique,
+                                                  RandomStream& random) const;
   std::vector<Key> KeysOf(uint32_t object, const std::string& name) const;
 
   const WorkloadSpec* const spec_;

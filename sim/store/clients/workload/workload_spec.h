@@ -182,6 +182,9 @@ struct WorkloadSpec {
   Ratio wrong_type{1, 100};
   // The chance that a command has boundary values or mistakes in its arguments.
   Ratio unusual_arguments = {};
+  // If not 0, each request on an object with a {tag} is a transaction of up to about this many
+  // commands, some of which are edited at random (commands/edits.h).
+  uint32_t transaction_length = 0;
   // The commands to send, with their weights. If this list names any command for a data type, keys
   // of that type get only the named commands; other types use their default weights.
   std::vector<CommandWeight> mix = {};

@@ -15,6 +15,9 @@ namespace {
 using model::Reply;
 using reference::Fit;
 
+// The rounds after these send long transactions, whose commands are edited at random.
+constexpr uint32_t kUsualRounds = 350;
+
 // Returns true if a replica would let the command wait without evaluating it.
 bool WouldWait(const model::Command& command, model::WholeState& store) {
   if (!command.WaitMs().has_value()) return false;
@@ -42,6 +45,7 @@ class ReferenceAndStore : public testing::Test {
                   .elements = round % 13 == 0 ? 300u : 8u,
                   .time_to_live = Milliseconds(100)};
     spec.unusual_arguments = {1, 4};
+    if (round >= kUsualRounds) spec.transaction_length = 8;
     spec.mix = MixOfEveryForm();
     // Without some of the commands, values live longer.
     std::erase_if(spec.mix, [&](const CommandWeight& one) {
@@ -122,7 +126,7 @@ class ReferenceAndStore : public testing::Test {
 };
 
 TEST_F(ReferenceAndStore, AgreeOnEveryDataCommand) {
-  for (uint32_t round = 0; round < 350; ++round) RunRound(round);
+  for (uint32_t round = 0; round < kUsualRounds + 28; ++round) RunRound(round);
   for (const model::CommandSpec& spec : model::AllCommands()) {
     SCOPED_TRACE(spec.name);
     EXPECT_EQ(reference::MayWrite(spec.name), (spec.flags & model::kFlagWrite) != 0);

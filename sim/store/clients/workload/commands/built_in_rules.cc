@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "core/base/codec.h"
+#include "core/base/crc32c.h"
 #include "core/model/whole_state.h"
 #include "sim/store/clients/workload/commands/pattern.h"
 #include "sim/store/model/reference/scripts.h"
@@ -58,6 +60,25 @@ std::string DrawIndex(Expansion& e) {
   return std::to_string(static_cast<int64_t>(e.random.Below(2 * reach)) - reach);
 }
 
+// Draws a payload for RESTORE that DUMP has not made, but whose checksum is right. It may hold
+// commands that are forbidden, incomplete or without an effect, and may be damaged.
+std::string DrawForgedPayload(Expansion& e) {
+  std::string bytes = e.random.Below(8) == 0 ? "PXD2" : "PXD1";
+  for (uint64_t left = 1 + e.random.Below(2); left > 0; --left) {
+    const CommandForm& form = DrawForm(FormsOf(SectionOf(e.at.type)), e.random);
+    // No reply would tell the checker which id the clock has given to the entry.
+    if (form.name == "xadd/clock") continue;
+    Words words = DrawCommand(form, {.unique = e.at.unique}, e.random).words;
+    if (e.random.Below(16) == 0) words[0] = "x";
+    if (e.random.Below(4) == 0) words.resize(e.random.Below(words.size()));
+    PutVarint(bytes, words.size());
+    for (const std::string& word : words) PutBytes(bytes, word);
+  }
+  if (e.random.Below(8) == 0) bytes.pop_back();
+  PutFixed32(bytes, Crc32c(bytes));
+  return e.random.Below(16) == 0 ? bytes.substr(0, e.random.Below(8)) : bytes;
+}
+
 // Draws a payload for RESTORE, by dumping a key to which a few commands were applied.
 std::string DrawPayload(Expansion& e) {
   model::WholeState state;
@@ -108,6 +129,7 @@ PatternRules BuiltInRules() {
       {"unix-ms", DrawTime<1, true>},
       {"unix-seconds", DrawTime<1000, true>},
       {"payload", DrawPayload},
+      {"forged-payload", DrawForgedPayload},
       {"library-script", DrawLibraryScript},
       {"append-script", ScriptText<reference::kAppendScript>},
       {"unlock-script", ScriptText<reference::kUnlockScript>},
