@@ -19,18 +19,33 @@ namespace {
 
 int64_t SecondsSince(Instant then, Instant now) { return (now - then).ns / 1'000'000'000; }
 
+std::string FlagsOfClient(const ServerCore& core, const Session& session) {
+  std::string flags;
+  if (core.monitors.contains(session.id)) flags += 'O';
+  if (session.subscriptions > 0) flags += 'P';
+  if (session.transaction.open) flags += 'x';
+  if (session.waits.has_value()) flags += 'b';
+  return flags.empty() ? "N" : flags;
+}
+
 // Formats one line of CLIENT LIST, with those fields of Redis 7.0 that apply to this server.
-std::string Line(const ServerCore& core, const ServerClient& client) {
+std::string Line(ServerCore& core, const ServerClient& client) {
   const Session& s = client.session();
   const Instant now = core.clock->Now();
+  const auto subscribed = [&](SubscriptionKind kind) {
+    return s.subscriptions == 0 ? 0 : core.subscriptions.Lock()->Of(kind, s.id).size();
+  };
   return absl::StrFormat(
-      "id=%u addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=N db=%u sub=0 psub=0 ssub=0 "
-      "multi=-1 omem=%u events=r cmd=%s user=%s redir=-1 resp=%d lib-name=%s lib-ver=%s "
+      "id=%u addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=%s db=%u sub=%u psub=%u ssub=%u "
+      "multi=%d omem=%u events=r cmd=%s user=%s redir=-1 resp=%d lib-name=%s lib-ver=%s "
       "in-flight=%u tot-cmds=%u thread=%u",
       s.id, s.address, s.local_address, s.name, SecondsSince(s.since, now),
-      SecondsSince(s.last_command, now), s.database, client.output_bytes(), s.last_command_name,
-      s.user, s.protocol, s.library_name, s.library_version, client.in_flight(), s.commands,
-      core.thread);
+      SecondsSince(s.last_command, now), FlagsOfClient(core, s), s.database,
+      subscribed(SubscriptionKind::kChannel), subscribed(SubscriptionKind::kPattern),
+      subscribed(SubscriptionKind::kShardChannel),
+      s.transaction.open ? std::ssize(s.transaction.commands) : -1, client.output_bytes(),
+      s.last_command_name, s.user, s.protocol, s.library_name, s.library_version,
+      client.in_flight(), s.commands, core.thread);
 }
 
 // Runs `ask` on all event loops, and replies with the result of `say` on their answers.
@@ -159,7 +174,7 @@ OptionalReply ClientList(ServerCall& call) {
   // Job queues find their workers with this command, so a limited user sees its own connections.
   const Session& asking = call.client.session();
   const User* const only = IsLimited(asking) ? asking.account : nullptr;
-  const auto list = [type, only, ids = std::move(ids)](const ServerCore& core) {
+  const auto list = [type, only, ids = std::move(ids)](ServerCore& core) {
     Lines lines;
     for (const auto& [id, client] : core.clients) {
       if (only != nullptr && client->session().account != only) continue;
@@ -181,17 +196,17 @@ namespace {
 
 struct KillFilter {
   std::optional<uint64_t> id;
-  std::string address;
-  std::string local_address;
+  std::optional<std::string> address;
+  std::optional<std::string> local_address;
   TypeMatch type = TypeMatch::kAll;
-  std::string user;
+  std::optional<std::string> user;
   bool skip_me = true;
 
   bool Matches(const Session& s, uint64_t me) const {
     return !(skip_me && s.id == me) && (!id.has_value() || *id == s.id) &&
-           (address.empty() || address == s.address) &&
-           (local_address.empty() || local_address == s.local_address) && IsOfType(s, type) &&
-           (user.empty() || user == s.user);
+           (!address.has_value() || address == s.address) &&
+           (!local_address.has_value() || local_address == s.local_address) && IsOfType(s, type) &&
+           (!user.has_value() || (s.account != nullptr && user == s.user));
   }
 };
 

@@ -63,6 +63,7 @@ std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std
   model::Reply reply =
       model::Evaluate({spec, std::move(argv), seed, /*submission=*/1}, state).reply;
   if (!model::HasMessages(reply)) model::DetachMessages(reply);
+  if (reply.kind == model::Reply::Kind::kError) ++core.command_stats.Of(*spec).failed;
   return reply;
 }
 

@@ -105,6 +105,31 @@ TEST_F(ServerTest, ClientsSeeNameAndCloseEachOther) {
   EXPECT_TRUE(RunUntil(loop_, [&] { return one->closed; }));
 }
 
+TEST_F(ServerTest, AnEmptyFilterKillsNoClient) {
+  auto one = Connect();
+  auto two = Connect();
+  ASSERT_TRUE(Says(*two, "PING\r\n", "+PONG\r\n"));
+  EXPECT_TRUE(Says(*one, "CLIENT KILL ADDR ''\r\nCLIENT KILL LADDR ''\r\nCLIENT KILL USER ''\r\n",
+                   ":0\r\n:0\r\n:0\r\n"));
+  EXPECT_TRUE(Says(*one, "CLIENT KILL ''\r\n", "-ERR No such client\r\n"));
+}
+
+TEST_F(ServerTest, ClientListShowsATransaction) {
+  auto one = Connect();
+  auto two = Connect();
+  ASSERT_TRUE(Says(*two, "MULTI\r\nPING\r\n", "+OK\r\n+QUEUED\r\n"));
+  one->Send("CLIENT LIST\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return one->got.ends_with("\n\r\n"); }));
+  EXPECT_THAT(one->got, HasSubstr("flags=x db=0 sub=0 psub=0 ssub=0 multi=1 "));
+}
+
+TEST_F(ServerTest, AScriptWithoutKeysCountsAsFailed) {
+  auto one = Connect();
+  one->Send("EVAL error() 0\r\nINFO commandstats\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return one->got.find("cmdstat_info") != std::string::npos; }));
+  EXPECT_THAT(one->got, HasSubstr("failed_calls=1"));
+}
+
 TEST_F(ServerTest, SubcommandsHaveRedissErrors) {
   auto wire = Connect();
   EXPECT_TRUE(
