@@ -121,6 +121,10 @@ void RespClients::FlushAll() {
   Post([](State& state) { state.clients.front().RunAtEnd("the final FLUSHALL", resp::RunFlush); });
 }
 
+void RespClients::Audit() {
+  Post([](State& state) { state.clients.front().RunAtEnd("the audit", resp::RunAudit); });
+}
+
 bool RespClients::idle() const {
   return state_->posted == 0 && std::ranges::all_of(state_->clients, &resp::RespClient::idle);
 }

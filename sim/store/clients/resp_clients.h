@@ -51,7 +51,7 @@ class RespClients {
   // Call this on the loop, or while the loop is not running.
   ~RespClients();
 
-  // The next six functions may be called from outside the loop. They take effect on it.
+  // The next seven functions may be called from outside the loop. They take effect on it.
   void Begin();
   // Lets no new operation begin until ExpectAnswers. Scripted clients ignore this.
   void Pause();
@@ -66,6 +66,9 @@ class RespClients {
   // Sends FLUSHALL, and checks that keys are gone. This removes the keys of everybody else too, and
   // the history does not record it, so nothing may read keys afterwards. REQUIRES: as ReadAllKeys.
   void FlushAll();
+  // Audits one node (resp/audit.h). This closes all its connections, changes its settings, and
+  // removes all keys. REQUIRES: as ReadAllKeys, and nobody else uses the cluster.
+  void Audit();
 
   // Returns true if no operation is in progress.
   bool idle() const;

@@ -111,7 +111,8 @@ class NodeRun final : public ScenarioRun {
   // text that `pending` returns.
   void Await(Duration limit, absl::FunctionRef<std::optional<std::string>()> pending);
   void AwaitProcedures();
-  void AwaitClients();
+  void AwaitClients() { AwaitClients(scenario_.convergence_max); }
+  void AwaitClients(Duration limit);
   void AwaitHealth();
   void Converge();
 
@@ -198,9 +199,9 @@ void NodeRun::AwaitProcedures() {
   Await(kProceduresMax, [this] { return desk_.Unfinished(); });
 }
 
-void NodeRun::AwaitClients() {
+void NodeRun::AwaitClients(Duration limit) {
   cluster_.RunFor(kPollEvery);
-  Await(scenario_.convergence_max, [this]() -> std::optional<std::string> {
+  Await(limit, [this]() -> std::optional<std::string> {
     if (clients_->idle()) return std::nullopt;
     return clients_->DescribeOpenOperation();
   });
@@ -284,6 +285,8 @@ void NodeRun::AddPhases() {
     AwaitProcedures();
     clients_->FlushAll();
     AwaitClients();
+    clients_->Audit();
+    AwaitClients(kProceduresMax);
   });
   cluster_.ThenCheck([this] {
     if (clients_ == nullptr) return;

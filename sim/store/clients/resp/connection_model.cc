@@ -10,6 +10,7 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "core/base/slots.h"
+#include "core/base/threshold.h"
 #include "core/model/script/script.h"
 #include "sim/store/clients/oracle_names.h"
 #include "sim/store/model/reference/reference.h"
@@ -54,6 +55,31 @@ ConversationState::Name ObjectIn(int database, const std::string& key) {
 bool AreOfTenant(const Words& names) {
   return std::ranges::all_of(names,
                              [](const auto& name) { return name.starts_with(kTenantPrefix); });
+}
+
+// Returns true if other clients neither flush the scripts of `node` nor fill its cache.
+bool KeepsScripts(const ConversationState::Node& node) {
+  return node.is_exclusive && !IS_LOWERED(kCachedScriptBytes);
+}
+
+// Returns the fields of CLIENT LIST that show the state of a connection that is not blocked.
+std::map<std::string, std::string> ListedFieldsOf(const ConnectionModel::Session& session) {
+  const ConnectionModel::Transaction& transaction = session.transaction;
+  const std::string flags =
+      StrCat(session.is_monitor ? "O" : "", session.subscriptions.empty() ? "" : "P",
+             transaction.is_open ? "x" : "");
+  std::map<std::string, std::string> fields = {{"name", session.name},
+                                               {"user", session.user},
+                                               {"db", StrCat(session.database)},
+                                               {"resp", StrCat(session.protocol)},
+                                               {"flags", flags.empty() ? "N" : flags}};
+  if (!transaction.has_failed && session.once != "")
+    fields["multi"] = transaction.is_open ? StrCat(transaction.queued.size()) : "-1";
+  for (const std::string kind : {"", "p", "s"}) {
+    fields[kind + "sub"] = StrCat(std::ranges::count_if(
+        session.subscriptions, [&](const auto& one) { return one.first == kind; }));
+  }
+  return fields;
 }
 
 int64_t NumberIn(const std::string& text) {
@@ -321,7 +347,7 @@ void ConnectionModel::ResolveScript(Request& request) {
   if (!request.Is(kScripting) || !request.shape.empty()) return;
   Words& words = request.words;
   ConversationState::Node& node = state_->nodes[node_];
-  if (!node.is_exclusive && node.has_script == true) node.has_script.reset();
+  if (!KeepsScripts(node) && node.has_script == true) node.has_script.reset();
   if (request.Is("eval eval_ro")) {
     node.has_script = FateOf(seen_) == Fate::kOk ? std::optional(true) : std::nullopt;
   } else if (!node.has_script.has_value() && IsQueued(request)) {
@@ -704,10 +730,7 @@ void ConnectionModel::RunClientList(const Request& request) {
         request.Is("client|info") ? other == this : is_visible && other->IsSelectedBy(request);
     Require(lines.contains(id) == is_due, StrCat(is_due ? "a" : "no", " line with the id ", id));
     std::map<std::string, std::string> fields = other->fields_;
-    fields.insert({{"name", its.name},
-                   {"user", its.user},
-                   {"db", StrCat(its.database)},
-                   {"resp", StrCat(its.protocol)}});
+    fields.merge(ListedFieldsOf(its));
     for (const auto& [name, value] : fields)
       Require(!is_due || lines[id][name] == value, StrCat(name, "=", value, " for the id ", id));
   }
@@ -849,7 +872,7 @@ void ConnectionModel::CheckMessages() {
 void ConnectionModel::RunScript(const Request& request) {
   ConversationState::Node& node = state_->nodes[node_];
   if (request.Is("script|exists")) {  // The request names script(), and then an unknown script.
-    const bool is_cached = node.has_script == true && node.is_exclusive;
+    const bool is_cached = node.has_script == true && KeepsScripts(node);
     return Expect(is_cached ? "~1 0" : node.has_script == false ? "~0 0" : "~[01] 0");
   }
   node.has_script = request.Is("script|load");

@@ -38,24 +38,6 @@ struct RestNotDone {};
 
 bool IsOfStoppingNode(const Frame& frame) { return IsError(frame.reply, "LOADING not done"); }
 
-// Splits the words of a form of server.grammar into requests.
-Queries QueriesOf(const Words& words) {
-  Queries queries(1);
-  for (auto word = words.begin(); word != words.end(); ++word) {
-    if (*word == ";") {
-      queries.emplace_back();
-    } else if (*word == "gives" || *word == "as") {
-      std::string& part = *word == "as" ? queries.back().raw : queries.back().shape;
-      part = *++word;
-    } else {
-      queries.back().words.push_back(*word);
-    }
-  }
-  std::erase_if(queries,
-                [](const Query& query) { return query.words.empty() && query.raw.empty(); });
-  return queries;
-}
-
 // One connection of a conversation, with its model.
 class Speaker final : public ConnectionModel::Wire {
  public:

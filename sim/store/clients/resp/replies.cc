@@ -60,6 +60,23 @@ bool FitsAlternative(const model::Reply& reply, char type, std::string_view deta
 
 }  // namespace
 
+Queries QueriesOf(const Words& words) {
+  Queries queries(1);
+  for (auto word = words.begin(); word != words.end(); ++word) {
+    if (*word == ";") {
+      queries.emplace_back();
+    } else if (*word == "gives" || *word == "as") {
+      std::string& part = *word == "as" ? queries.back().raw : queries.back().shape;
+      part = *++word;
+    } else {
+      queries.back().words.push_back(*word);
+    }
+  }
+  std::erase_if(queries,
+                [](const Query& query) { return query.words.empty() && query.raw.empty(); });
+  return queries;
+}
+
 bool IsError(const model::Reply& reply, std::string_view prefix) {
   return reply.kind == ReplyKind::kError && reply.text.starts_with(prefix);
 }

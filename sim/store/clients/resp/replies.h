@@ -22,6 +22,9 @@ struct Query {
 };
 using Queries = std::vector<Query>;
 
+// Splits the words of a form of server.grammar into requests.
+Queries QueriesOf(const Words& words);
+
 struct Answer {
   bool ok() const { return fate == Fate::kOk; }
 

@@ -168,6 +168,8 @@ void RunSlowReader(RespClient& client, NodeId node);        // slow_readers.cc
 void RunFinalReads(RespClient& client);
 // Sends FLUSHALL or FLUSHDB, and checks which keys are gone (own_keys.cc).
 void RunFlush(RespClient& client);
+// Checks the statistics and limits of one node, which no other client may use (audit.h).
+void RunAudit(RespClient& client);
 
 }  // namespace paxosstore::sim::resp
 

@@ -1,0 +1,108 @@
+#include "sim/store/clients/resp/audit.h"
+
+#include "absl/strings/numbers.h"
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_split.h"
+#include "sim/store/clients/resp/connection_model.h"
+
+namespace paxosstore::sim::resp {
+
+ORACLE_PROMISE(kAuditName, "statistics and limits are exact",
+               "If a node has only one client, its statistics show what that client has done, and "
+               "its limits apply where the documents say.");
+
+InfoNumbers ParseInfoNumbers(const std::string& text) {
+  using Halves = std::pair<std::string, std::string>;
+  InfoNumbers numbers;
+  for (const absl::string_view line : absl::StrSplit(text, "\r\n")) {
+    const Halves field = absl::StrSplit(line, ':');
+    for (const absl::string_view item : absl::StrSplit(field.second, ',')) {
+      const Halves part = absl::StrSplit(item, '=');
+      int64_t number = 0;
+      if (absl::SimpleAtoi(item, &number)) numbers[field.first] = number;
+      if (absl::SimpleAtoi(part.second, &number)) numbers[field.first + "." + part.first] = number;
+    }
+  }
+  return numbers;
+}
+
+Auditor::Auditor(RespClient* of, NodeId at) : client(*of), node(at) {
+  Exchange(main, {{{"CONFIG", "SET", "timeout", "0", "maxclients", "100"}, "+OK"},
+                  {{"CLIENT", "KILL", "SKIPME", "yes"}, ":"},
+                  {{"CONFIG", "RESETSTAT"}, "+OK"}});
+}
+
+std::vector<model::Reply> Auditor::Exchange(Connection& connection, const Queries& queries) {
+  std::vector<model::Reply> replies;
+  Manner manner = patiently;
+  manner.is_dependent = true;
+  for (Answer& answer : connection.Exchange(queries, manner)) {
+    if (!answer.ok()) {
+      Require(IsError(answer.reply, ""), "a reply to " + Shown(queries[replies.size()]));
+      throw Undecided{"the store has refused a request"};
+    }
+    replies.push_back(std::move(answer.reply));
+  }
+  return replies;
+}
+
+Queries Auditor::Draw(std::string_view section) {
+  Occurrence at;
+  if (!settings.password.empty()) at.bound["password"] = {settings.password};
+  return QueriesOf(DrawCommand(DrawForm(FormsOf(section), random), at, random).words);
+}
+
+void Auditor::Require(bool holds, const std::string& expected) const {
+  if (!holds) throw WrongReply{kAuditName, expected};
+}
+
+void Auditor::RequireEqual(int64_t seen, int64_t expected, const std::string& what) const {
+  Require(seen == expected, absl::StrCat(what, " to be ", expected, ", not ", seen));
+}
+
+void Auditor::AwaitEqual(absl::FunctionRef<int64_t()> read, int64_t expected,
+                         const std::string& what) {
+  for (Duration pause = Milliseconds(5); pause < Seconds(4); pause = pause * 2) {
+    if (read() == expected) return;
+    client.Sleep(pause);
+  }
+  RequireEqual(read(), expected, what);
+}
+
+void RunAudit(RespClient& client) {
+  constexpr struct {
+    const char* name;
+    void (*run)(Auditor&);
+    uint64_t one_run_in;  // The more a part costs, the fewer runs have it.
+  } kParts[] = {{"subscriptions", AuditSubscriptions, 1},
+                {"keys", AuditKeys, 4},
+                {"statistics", AuditStatistics, 3},
+                {"syntax", AuditSyntax, 2},
+                {"admission", AuditAdmission, 6},
+                {"maxclients", AuditClientLimit, 4},
+                {"the script cache", AuditScriptCache, 2},
+                {"the size of transactions", AuditTransactionSize, 64},
+                {"the idle timeout", AuditIdleTimeout, 24},
+                {"unread replies", AuditReadAhead, 16},
+                {"the budget for logins", AuditLoginBudget, 4}};
+  const NodeId node = client.DrawNode();
+  for (const auto& part : kParts) {
+    if (client.Details().Below(part.one_run_in) + 1 != part.one_run_in) continue;
+    const bool is_quiet =
+        client.cluster().QuietSince(client.now()) && client.cluster().IsSettledMember(node);
+    if (client.tally(kAuditName).ExemptIf(!is_quiet, "the cluster is not quiet")) continue;
+    try {
+      Auditor audit(&client, node);
+      part.run(audit);
+      client.tally(kAuditName).Judged();
+    } catch (const WrongReply& wrong) {
+      return client.Report(wrong.oracle, absl::StrCat("the audit of ", part.name, " at node ",
+                                                      node.value(), " expected ", wrong.what));
+    } catch (const Undecided& undecided) {
+      client.tally(kAuditName).Exempt(undecided.reason);
+    }
+  }
+  client.Sleep({});  // Even an operation that has sent nothing ends in an event of its own.
+}
+
+}  // namespace paxosstore::sim::resp

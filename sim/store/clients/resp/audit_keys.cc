@@ -1,0 +1,123 @@
+// This part of the audit fills an empty cluster, so it knows the result of each count and listing.
+#include <algorithm>
+#include <set>
+
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "sim/store/clients/resp/audit.h"
+#include "sim/store/clients/resp/database_model.h"
+
+namespace paxosstore::sim::resp {
+namespace {
+
+using absl::StrCat;
+using AuditedNames = std::multiset<std::string>;
+
+// Sends KEYS, or all calls of a SCAN or HSCAN, and requires exactly the names `expected`.
+void RequireListing(Auditor& audit, Words words, const AuditedNames& expected) {
+  const size_t step = words[0] == "HSCAN" ? 2 : 1;  // This is also the index of the cursor.
+  AuditedNames found;
+  for (std::set<std::string> cursors; cursors.insert(words[step]).second;) {
+    model::Reply page = audit.Ask({words, words[0] == "KEYS" ? "*" : "*2"});
+    if (words[0] != "KEYS") {
+      words[step] = page.items[0].text;
+      page = model::Reply(page.items[1]);
+    }
+    for (size_t i = 0; i < page.items.size(); i += step) found.insert(page.items[i].text);
+    // The fields of a small hash have different places, so a page need not grow much.
+    audit.Require(step == 1 || page.items.size() <= 2 * (std::stoul(words.back()) + 2),
+                  "HSCAN to respect its COUNT");
+  }
+  audit.Require(found == expected,
+                StrCat(absl::StrJoin(words, " "), " to list {", absl::StrJoin(expected, " "),
+                       "}, not {", absl::StrJoin(found, " "), "}"));
+}
+
+struct AuditedDatabase {
+  // Writes up to 15 keys. Some share a tag, some expire, and one may be a hash.
+  void Fill(Auditor& audit) {
+    Queries writes = {{{"SELECT", number}, "+OK"}};
+    Words hash = {"HSET", "resp:{0}hash"};
+    for (uint64_t i = audit.random.Below(uint64_t{2} << audit.random.Below(4)); i > 0; --i) {
+      const std::string key = StrCat("resp:{", audit.random.Below(2) * i, "}", i);
+      const bool expires = audit.random.Below(3) == 1;
+      writes.push_back({expires ? Words{"SETEX", key, "9999999", "v"} : Words{"SET", key, "v"}});
+      expiring += expires;
+      strings.insert(key);
+      hash.insert(hash.end(), {key, "v"});
+    }
+    all = strings;
+    if (strings.size() > 1) {
+      all.insert(hash[1]);
+      writes.push_back({hash});
+    }
+    for (const Query& write : writes) {
+      if (IsError(audit.Ask({write.words, "+OK|:|-CLOCKS"}), ""))
+        throw Undecided{"the clocks disagree"};
+    }
+  }
+
+  void Check(Auditor& audit, bool holds_all_keys) const {
+    audit.Ask({{"SELECT", number}, "+OK"});
+    RequireListing(audit, {"KEYS", "*"}, all);
+    const std::string count = StrCat(1 << audit.random.Below(5));
+    RequireListing(audit, {"SCAN", "0", "TYPE", "string", "COUNT", count + "0"}, strings);
+    if (all != strings)
+      RequireListing(audit, {"HSCAN", "resp:{0}hash", "0", "COUNT", count}, strings);
+    for (int i = 0; i < 2; ++i) {
+      const std::string key = audit.Ask({{"RANDOMKEY"}, all.empty() ? "_" : "$"}).text;
+      audit.Require(all.empty() || all.contains(key), "RANDOMKEY not to return " + key);
+    }
+    audit.AwaitEqual([&] { return audit.Ask({{"DBSIZE"}}).integer; }, std::ssize(all), "DBSIZE");
+    if (!holds_all_keys) return;
+    audit.AwaitInfo("keyspace", "db" + number + ".keys", std::ssize(all));
+    audit.AwaitInfo("keyspace", "db" + number + ".expires", expiring);
+    audit.Require(audit.Info("keyspace").contains("db" + number + ".keys") != all.empty(),
+                  "INFO to have a line only for a database with keys");
+  }
+
+  std::string number;
+  AuditedNames strings = {}, all = {};
+  int64_t expiring = 0;
+};
+
+// A read counts at the node that evaluates it, so this function adds up all `members`.
+void CheckLookupCounts(Auditor& audit, const std::vector<NodeId>& members) {
+  const auto sum = [&] {
+    std::pair<int64_t, int64_t> counts;
+    for (const NodeId node : members) {
+      InfoNumbers info =
+          ParseInfoNumbers(audit.Exchange(audit.client.Own(node), {{{"INFO", "stats"}}})[0].text);
+      counts.first += info["keyspace_hits"];
+      counts.second += info["keyspace_misses"];
+    }
+    return counts;
+  };
+  const auto before = sum();
+  int64_t hits = 0, misses = 0;
+  for (int i = 0; i < 3; ++i) {
+    for (const Query& query : audit.Draw("audit: lookups")) {
+      audit.Ask(query);
+      hits += std::ranges::count(query.words, "{a}hit") * (query.words[0] != "SET");
+      misses += std::ranges::count(query.words, "{a}miss");
+    }
+  }
+  const auto after = sum();
+  audit.RequireEqual(after.first - before.first, hits, "the new keyspace_hits");
+  audit.RequireEqual(after.second - before.second, misses, "the new keyspace_misses");
+}
+
+}  // namespace
+
+void AuditKeys(Auditor& audit) {
+  std::vector<NodeId> members = audit.client.cluster().Nodes();
+  std::erase_if(members, [&](NodeId id) { return !audit.client.cluster().IsSettledMember(id); });
+  audit.Ask({{"FLUSHALL", audit.random.Below(2) == 0 ? "SYNC" : "ASYNC"}, "+OK"});
+  std::vector<AuditedDatabase> databases = {{"0"}};
+  if (audit.settings.is_upgraded) databases.push_back({StrCat(1 + 7 * audit.random.Below(3))});
+  for (AuditedDatabase& database : databases) database.Fill(audit);
+  for (const AuditedDatabase& database : databases) database.Check(audit, members.size() <= 3);
+  CheckLookupCounts(audit, members);
+}
+
+}  // namespace paxosstore::sim::resp

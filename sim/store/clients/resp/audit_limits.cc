@@ -1,0 +1,210 @@
+// These parts of the audit go up to a limit of the server and beyond it (docs/OPERATIONS.md).
+#include <algorithm>
+
+#include "absl/strings/str_cat.h"
+#include "core/base/threshold.h"
+#include "core/model/script/script.h"
+#include "sim/store/clients/resp/audit.h"
+
+namespace paxosstore::sim::resp {
+
+using absl::StrCat;
+
+// The commands in flight are limited for one long pipeline, and for many connections together.
+void AuditAdmission(Auditor& audit) {
+  const ServerSettings& settings = audit.settings;
+  const Query write = {{"SET", "resp:admitted", std::string(100, 'v')}, "+OK"};
+  const uint64_t node_max = settings.in_flight_max > 0 ? settings.in_flight_max : 1024;
+  uint64_t own_max = settings.pipeline_max > 0 ? settings.pipeline_max : 1024;
+  // CLIENT INFO also counts finished commands whose replies do not fit into one write.
+  if (!IS_LOWERED(kReplyWriteBytes)) {
+    own_max = std::min({own_max, std::max<uint64_t>(node_max, 16),
+                        THRESHOLD(kBytesInFlight, UINT64_MAX).value() / 100 + 1});
+  }
+  Queries pipeline(std::min<uint64_t>(own_max + audit.random.Below(3), 20), write);
+  pipeline.push_back({{"CLIENT", "INFO"}, "$"});
+  const std::string line = audit.Exchange(audit.main, pipeline).back().text;
+  audit.Require(FieldOfClient(line, "", "in-flight") < own_max, "fewer in flight: " + line);
+
+  if (settings.in_flight_max == 0) return;
+  const Instant began = audit.client.now();
+  std::vector<Connection*> crowd;
+  while (crowd.size() < 32) crowd.push_back(&audit.Connect());
+  const auto answers = std::make_shared<Answers>();
+  for (Connection* connection : crowd)
+    connection->Start({write}, audit.patiently,
+                      [=](const Answers& a) { answers->push_back(a[0]); });
+  // A thread that becomes busy may exceed its share for a moment. Each shard has at most one.
+  const auto most = static_cast<int64_t>(node_max) * audit.Info("consensus")["shards"] + 1;
+  while (answers->size() < crowd.size()) {
+    audit.Require(audit.Info("clients")["commands_in_flight"] <= most, "fewer commands_in_flight");
+    audit.client.Sleep((audit.client.now() - began) / 4);
+  }
+  int64_t refused = 0;
+  for (const Answer& answer : *answers) {
+    audit.Require(HasShape(answer.reply, "+|-"), "a reply to each client of a crowd");
+    refused += IsError(answer.reply, "OVERLOADED not done: too many clients");
+  }
+  audit.Require(refused == 0 || audit.client.now() - began > Milliseconds(100),
+                "no refusal before any client has waited for half of wait_max");
+  audit.AwaitInfo("stats", "refused_commands", refused);
+}
+
+// At maxclients a new connection displaces the oldest one without a login, or is rejected.
+void AuditClientLimit(Auditor& audit) {
+  const int64_t limit = 1 + static_cast<int64_t>(audit.random.Below(4));
+  audit.Ask({{"CONFIG", "SET", "maxclients", StrCat(limit)}, "+OK"});
+  std::vector<Connection*> anonymous;
+  InfoNumbers counts = {{"connected_clients", 1}};
+  for (int64_t i = 0; i < limit + 2; ++i) {
+    const bool logs_in = audit.settings.password.empty() || audit.random.Below(2) == 0;
+    const bool is_full = counts["connected_clients"] == limit;
+    const bool is_due = !is_full || !anonymous.empty();
+    Connection& connection = audit.Connect(logs_in ? Greeting::kResp2 : Greeting::kNone);
+    audit.RequireEqual(connection.Exchange({{{"PING"}}}, audit.patiently)[0].ok(), is_due,
+                       StrCat("the admission of connection ", i + 2, " of ", limit));
+    ++counts[is_due ? "total_connections_received" : "rejected_connections"];
+    counts["connected_clients"] += !is_full;
+    counts["evicted_unauthenticated_clients"] += is_full && is_due;
+    if (is_full && is_due) {
+      audit.AwaitEqual([&] { return anonymous[0]->closed(); }, 1, "the eviction of the oldest");
+      anonymous.erase(anonymous.begin());
+    }
+    if (is_due && !logs_in) anonymous.push_back(&connection);
+  }
+  InfoNumbers info = audit.Info("default");
+  for (const auto& [name, count] : counts) audit.RequireEqual(info[name], count, name);
+  audit.Ask({{"CONFIG", "SET", "maxclients", "100"}, "+OK"});
+}
+
+// The timeout spares connections that are active, blocked or subscribed.
+void AuditIdleTimeout(Auditor& audit) {
+  Connection &idle = audit.Connect(), &blocked = audit.Connect(), &subscriber = audit.Connect();
+  audit.Exchange(blocked, {{{"CLIENT", "SETNAME", "blocked"}}, {{"EXISTS", "resp:none"}, ":0"}});
+  blocked.Start({{{"BLPOP", "resp:none", "0"}}}, audit.patiently);
+  audit.Exchange(subscriber, {{{"SUBSCRIBE", "resp:none"}, "*3"}});
+  audit.Exchange(idle, {{{"CONFIG", "SET", "timeout", "1"}, "+OK"}});
+  const Instant began = audit.client.now();
+  while (!idle.closed()) {
+    audit.Require(audit.client.now() - began < Seconds(3), "the end of an idle connection");
+    audit.Exchange(audit.main, Queries(4, {{"PING"}}));
+    audit.client.Sleep(Milliseconds(100));
+  }
+  audit.Require(audit.client.now() - began > Milliseconds(800), "the whole timeout to pass");
+  audit.Ask({{"CONFIG", "SET", "timeout", "0"}, "+OK"});
+  InfoNumbers info = audit.Info("default");
+  audit.RequireEqual(info["connected_clients"], 3, "connected_clients");
+  audit.RequireEqual(info["blocked_clients"], 1, "blocked_clients");
+  const int64_t rate = info["instantaneous_ops_per_sec"];
+  audit.Require(0 < rate && rate < 100, StrCat("an instantaneous_ops_per_sec other than ", rate));
+  audit.Ask({{"CLIENT", "LIST"}, "~* name=blocked age=[1-9] idle=[1-9] flags=b *"});
+}
+
+void AuditLoginBudget(Auditor& audit) {
+  if (audit.settings.password.empty()) return;
+  const auto anonymous = [&]() -> Connection& { return audit.Connect(Greeting::kNone); };
+  // Before a login an argument may have 16 KiB, and a request twice as much.
+  const std::string large(16 << 10, 'a');
+  audit.Exchange(anonymous(), {{{"ECHO", large}, "-NOAUTH"},
+                               {{},
+                                "-ERR Protocol error: too big request",
+                                "*2\r\n$16384\r\n" + large + "\r\n$16384\r\n"}});
+  const Instant began = audit.client.now();
+  if (IS_LOWERED(kPendingLogins)) {
+    const int64_t places = THRESHOLD(kPendingLogins, INT64_MAX);
+    std::vector<Connection*> crowd;
+    while (std::ssize(crowd) < places + 2)
+      crowd.emplace_back(&anonymous())->Start({{{"PING"}, "-NOAUTH"}}, audit.patiently);
+    audit.client.Await([&] { return std::ranges::none_of(crowd, &Connection::busy); });
+    audit.AwaitInfo("clients", "connected_clients", 1 + places);
+    audit.AwaitInfo("stats", "evicted_unauthenticated_clients", 2);
+  } else if (audit.random.Below(2) == 0) {
+    audit.Exchange(anonymous(), Queries(1400, {{"x"}, "-NOAUTH"}));
+  } else {
+    return;
+  }
+  audit.Require(audit.client.now() - began > Milliseconds(300),
+                "a pause after too many connections or commands without a login");
+}
+
+// A node takes a whole pipeline from a client that is blocked, or that reads no reply meanwhile.
+void AuditReadAhead(Auditor& audit) {
+  Connection& connection = audit.Connect();
+  audit.Exchange(connection, {{{"EXISTS", "resp:none"}, ":0"}});
+  const bool pauses_early = IS_LOWERED(kPausingOutputBytes);
+  Queries queries = {{{"BLPOP", "resp:none", "0"}}};
+  if (pauses_early || (audit.settings.output_max == 0 && audit.random.Below(2) == 0)) {
+    queries.assign(pauses_early ? 8 : 24,
+                   {{"EVAL", "return string.rep(string.rep('x', 256), 256)", "0"}});
+  }
+  constexpr int64_t kBytes = 128 << 10;
+  queries.push_back({{"ECHO", std::string(kBytes, 'x')}});
+  Manner manner = audit.patiently;
+  manner.read_after = Seconds(60);
+  connection.Start(queries, manner);
+  audit.AwaitEqual([&] { return std::min(audit.Info("stats")["total_net_input_bytes"], kBytes); },
+                   kBytes, "the number of bytes that were read ahead");
+  connection.HangUp(Hangup::kReset);
+  audit.AwaitInfo("clients", "connected_clients", 1);
+}
+
+// The cache has one part for scripts that were named by SHA1, and one for the others. Each part
+// evicts its least recently used script (net/README.md). Three of these scripts fit into a part.
+void AuditScriptCache(Auditor& audit) {
+  if (!IS_LOWERED(kCachedScriptBytes)) return;
+  const std::string padding(THRESHOLD(kCachedScriptBytes, SIZE_MAX).value() / 4, '-');
+  Words named, unnamed;
+  Queries queries = {{{"SCRIPT", "FLUSH"}, "+OK"}};
+  while (queries.size() < 32) {
+    const std::string script = StrCat("return ", audit.random.Below(8), padding);
+    const std::string sha = model::Sha1Hex(script), result = ":" + script.substr(7, 1);
+    const bool was_named = std::erase(named, sha) > 0;
+    const bool is_known = std::erase(unnamed, sha) > 0 || was_named;
+    const Query forms[] = {{{"EVAL", script, "0"}, result},
+                           {{"EVAL_RO", script, "0"}, result},
+                           {{"SCRIPT", "LOAD", script}, "$" + sha},
+                           {{"SCRIPT", "EXISTS", sha}, is_known ? "~1" : "~0"},
+                           {{"EVALSHA", sha, "0"}, is_known ? result : "-NOSCRIPT"}};
+    const uint64_t form = audit.random.Below(std::size(forms));
+    queries.push_back(forms[form]);
+    Words& part = was_named || form >= 2 ? named : unnamed;
+    if (is_known || form <= 2) part.push_back(sha);
+    if (part.size() > 3) part.erase(part.begin());
+  }
+  audit.Exchange(audit.main, queries);
+}
+
+// No subscription of the run outlives its connection, at any node. Names have at most 64 KiB, and
+// their sum is limited too.
+void AuditSubscriptions(Auditor& audit) {
+  const auto count = [&] {
+    const auto replies = audit.Exchange(
+        audit.main,
+        {{{"PUBSUB", "CHANNELS"}}, {{"PUBSUB", "SHARDCHANNELS"}}, {{"PUBSUB", "NUMPAT"}}});
+    return std::ssize(replies[0].items) + std::ssize(replies[1].items) + replies[2].integer;
+  };
+  if (count() > 0) {
+    // A fault may have kept a node from noticing that a client has left.
+    for (const NodeId node : audit.client.cluster().Nodes())
+      audit.client.Own(node).Ask({{"CLIENT", "KILL", "TYPE", "pubsub"}, ":"});
+    audit.AwaitEqual(count, 0, "the number of names with subscribers");
+  }
+  if (!IS_LOWERED(kSubscribedBytes) || audit.random.Below(12) != 1) return;
+  const std::string first(64 << 10, 'a'), second(64 << 10, 'b');  // Only one of them fits.
+  audit.Exchange(audit.main, {{{"SUBSCRIBE", first + "a"}, "-ERR cannot subscribe"},
+                              {{"SUBSCRIBE", first}, "*3"},
+                              {{"SSUBSCRIBE", second}, "-ERR the subscriptions"},
+                              {{"RESET"}, "+RESET"}});
+  audit.Exchange(audit.Connect(), {{{"SSUBSCRIBE", second}, "*3"}});
+}
+
+// A transaction holds at most 32 MiB, including the replies of its scripts without keys.
+void AuditTransactionSize(Auditor& audit) {
+  const Words script = {"EVAL", "return string.rep(string.rep('x', 512), 512)", "0"};
+  Queries queries(128, {script, "+QUEUED"});
+  queries[0] = {{"MULTI"}, "+OK"};
+  queries.push_back({script, "-ERR the transaction is too large"});
+  audit.Exchange(audit.main, queries);
+}
+
+}  // namespace paxosstore::sim::resp
