@@ -91,7 +91,8 @@ class Walk {
     if (only_payload) {
       GoOnBehind(*here);
     } else {
-      end_.offset = later.has_value() ? later->offset : segment_.file->slot.bytes;
+      // A truncated file may end before `from`.
+      end_.offset = later.has_value() ? later->offset : std::max(from, segment_.file->slot.bytes);
       if (later.has_value()) next_ = later->first;
     }
     on_gap_({from, end_.offset, why});

@@ -10,6 +10,7 @@
 #include "storage/inspect/log_files.h"
 #include "storage/inspect/segment_walk.h"
 #include "storage/log/entry_codec.h"
+#include "storage/log/log_end.h"
 #include "storage/log/log_recovery.h"
 
 namespace paxosstore::admin {
@@ -52,7 +53,13 @@ absl::Status AskRecovery(Disk* disk) {
   // Losses that an earlier start has recorded are not reported again.
   ASSIGN_OR_RETURN(const storage::StoredMemory memory, storage::MemoryFile(disk).Read());
   const storage::WholeLog whole{memory.whole_from, replay};
-  return storage::RecoverLog(disk, storage::LogMark(), whole, replay, read_whole, [] {}).status();
+  ASSIGN_OR_RETURN(const storage::RecoveredLog log,
+                   storage::RecoverLog(disk, storage::LogMark(), whole, replay, read_whole, [] {}));
+  // A running node may have replaced the file while the log was read.
+  ASSIGN_OR_RETURN(const storage::StoredMemory now, storage::MemoryFile(disk).Read());
+  if (now.number < log.memory)
+    return absl::DataLossError("memory: is missing or stale: the log refers to a newer one");
+  return storage::CheckLogEnd(disk, memory.log_end, log);
 }
 
 bool Tells(const LogReport& report, const absl::Status& status) {

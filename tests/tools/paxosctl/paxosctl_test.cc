@@ -127,6 +127,27 @@ TEST_F(PaxosctlTest, ATornTailIsNoDamageAndTheNextStartCutsItOff) {
   EXPECT_THAT(Paxosctl("log verify " + folder_).text, HasSubstr("\nsound\n"));
 }
 
+TEST_F(PaxosctlTest, AMissingLastSegmentOrMemoryFileIsDamage) {
+  MakeLog(folder_);
+  for (const std::string& file : {FileOf(Dump("").back()), folder_ + "/memory"}) {
+    std::filesystem::rename(file, folder_ + "/aside");
+    const Said said = Paxosctl("log verify " + folder_);
+    EXPECT_EQ(said.code, 1) << file;
+    EXPECT_THAT(said.text, HasSubstr("is missing"));
+    std::filesystem::rename(folder_ + "/aside", file);
+  }
+}
+
+TEST_F(PaxosctlTest, ATruncatedSegmentIsDamage) {
+  MakeLog(folder_);
+  const json record = Dump(" --object user:1")[0];
+  std::filesystem::resize_file(FileOf(record), EndOf(record) - 10);
+  const Said said = Paxosctl("log verify --json " + folder_);
+  ASSERT_EQ(said.code, 1) << said.text;
+  const json damages = Lines(said)[0]["damages"];
+  for (const json& damage : damages) EXPECT_LE(damage["from"], damage["until"]);
+}
+
 TEST_F(PaxosctlTest, DamageThatTheNodeKnowsOfIsNoNews) {
   MakeLog(folder_);
   const json record = Dump(" --object cart7")[0];
