@@ -5,8 +5,11 @@
 #include <utility>
 #include <vector>
 
+#include "core/cluster/members_object.h"
 #include "sim/store/oracles/probe/engine_probe.h"
+#include "sim/store/oracles/probe/inspection_probe.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
+#include "storage/entries/memory_file.h"
 #include "storage/log/format.h"
 
 namespace paxosstore::sim {
@@ -14,6 +17,7 @@ namespace {
 
 constexpr int kDamagedEngineImages = 4;
 constexpr int kDamagedLogImages = 3;
+constexpr uint64_t kInspectedLogBytesMax = 128 << 10;
 constexpr Duration kSampleEvery = Milliseconds(100);
 // A log records its end in the file `memory` within a second (storage/FORMAT.md). The rest allows
 // for a slow clock and for the syncs.
@@ -24,6 +28,39 @@ std::vector<std::string> NamesInLog(const EntryStore& store) {
   store.Visit({}, SIZE_MAX,
               [&names](const EntryStore::Summary& one) { names.emplace_back(one.object); });
   return names;
+}
+
+// Returns what is wrong with a log that has just been salvaged, or nullopt. If `keeps_all` is true,
+// no segment is damaged.
+std::optional<std::string> JudgeSalvaged(ImageRecovery& damaged, const EntryStore& intact,
+                                         const storage::StoreOptions& options, bool keeps_all) {
+  damaged.RunFor({});
+  const EntryStore& store = damaged.store();
+  if (store.counts().recovering != store.counts().objects) return "the salvaged log trusts votes";
+  for (const std::string& name : NamesInLog(intact)) {
+    if (!keeps_all || IsInternalObject(name)) continue;
+    const auto found = store.SummaryOf(name);
+    if (!found.has_value() || found->chosen < intact.SummaryOf(name)->chosen)
+      return "the log does not salvage the intact entry of " + name;
+  }
+  Quarantine aside;
+  for (const auto& [name, file] : damaged.image()) {
+    if (!name.starts_with("damaged-")) continue;
+    aside.files.push_back(name);
+    aside.bytes += file->size();
+  }
+  if (const Quarantine told = store.quarantine();
+      told.files != aside.files || told.bytes != aside.bytes)
+    return "the log reports other damaged files than it keeps";
+  storage::StoreOptions without_repair = options;
+  without_repair.repair = false;
+  ImageRecovery again(damaged.image(), without_repair);
+  if (!again.status().ok())
+    return "the next start finds damage again: " + again.status().ToString();
+  if (again.store().generations() != store.generations()) return "the next start forgets the loss";
+  if (!std::ranges::includes(NamesInLog(again.store()), NamesInLog(store)))
+    return "the next start lacks a salvaged object";
+  return std::nullopt;
 }
 
 }  // namespace
@@ -87,6 +124,7 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
   ImageRecovery intact(ImageOfPlatters(files), world_->options().store);
   if (!intact.status().ok()) return;  // PowerCutProbe reports this.
   const Attested attested = host().WhatIsAttested();
+  ProbeInspection(sources, attested, random);
   for (int i = 0; i < kDamagedLogImages; ++i) {
     DiskImage image = ImageOfPlatters(files);
     const std::optional<ImageDamage> damage = DamageLogFile(sources, attested, random, &image);
@@ -96,16 +134,50 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
     const bool is_unidentified = damage->kind < ImageDamage::Kind::kLostFile &&
                                  storage::ParseSlotName(damage->file).has_value() &&
                                  damage->offset < storage::kSegmentHeaderAt;
-    const std::shared_ptr<ImageFile> kept = is_unidentified ? image.at(damage->file) : nullptr;
+    const bool is_memory = damage->kind < ImageDamage::Kind::kLostFile &&
+                           damage->file == "memory" &&
+                           !storage::DecodeMemory(image.at("memory")->Contents()).ok();
+    const std::shared_ptr<ImageFile> kept =
+        is_unidentified || is_memory ? image.at(damage->file) : nullptr;
     ImageRecovery damaged(std::move(image), world_->options().store);
     std::optional<std::string> wrong = JudgeLog(*damage, damaged, intact.store());
-    const auto is_kept = [&kept](const auto& file) { return file.second == kept; };
+    const auto is_kept = [&kept](const auto& file) {
+      return file.second == kept || (file.first.starts_with("damaged-memory") &&
+                                     file.second->Contents() == kept->Contents());
+    };
     if (kept != nullptr && std::ranges::none_of(damaged.image(), is_kept)) {
       wrong = "the start deletes the file before anything is repaired";
+    }
+    if (!wrong.has_value() && i == 0 && damaged.status().ok() &&
+        intact.store().generations().knows_all && !damaged.store().generations().knows_all) {
+      // Salvaging also reads tails that a restart has cut, and the records of slots that have
+      // moved.
+      const bool keeps_all = damage->file == "memory" && attested.incarnation() == Incarnation(1) &&
+                             !world_->NewestOf(shard_).changed();
+      wrong = JudgeSalvaged(damaged, intact.store(), world_->options().store, keeps_all);
     }
     if (!wrong.has_value()) continue;
     world_->judge().Fail(kDamageNoticedName, host().shadow()->name() + ": " + *wrong +
                                                  "\n  after " + ToString(*damage));
+  }
+}
+
+void DamageProbe::ProbeInspection(const DamageSources& sources, const Attested& attested,
+                                  RandomStream& random) {
+  const auto fail = [&](const std::string& what) {
+    world_->judge().Fail(kDamageNoticedName, host().shadow()->name() + ": " + what);
+  };
+  const DiskImage intact = ImageOfPlatters(host().disk().directory().durable());
+  if (const auto wrong = JudgeNewerFormat(intact, random)) fail(*wrong);
+  // A salvaged segment has no chain of groups that a report could be compared with.
+  if (LogBytesOf(intact) > kInspectedLogBytesMax || host().shadow()->log().has_lost()) return;
+  for (int i = 0; i < 4; ++i) {
+    DiskImage image = ImageOfPlatters(host().disk().directory().durable());
+    const std::optional<ImageDamage> damage = DamageLogFile(sources, attested, random, &image);
+    // Flipped bits get more attempts, because they allow the most exact check.
+    if (!damage.has_value() || (i > 0 && damage->kind != ImageDamage::Kind::kFlippedBit)) continue;
+    if (const auto wrong = JudgeVerification(intact, attested, *damage, image))
+      fail("`log verify` " + *wrong + "\n  after " + ToString(*damage));
   }
 }
 

@@ -48,6 +48,8 @@ class DamageProbe {
 
   ReplicaHost& host() const { return world_->host(node_, shard_); }
   void ProbeLog(const DamageSources& sources, RandomStream& random);
+  void ProbeInspection(const DamageSources& sources, const Attested& attested,
+                       RandomStream& random);
   // Returns what is wrong with the store that was opened on the damaged image, or nullopt.
   std::optional<std::string> JudgeLog(const ImageDamage& damage, ImageRecovery& damaged,
                                       EntryStore& intact) const;

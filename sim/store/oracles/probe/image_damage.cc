@@ -75,6 +75,10 @@ bool DamageRange(const DiskPlace& range, const DamageSources& sources, RandomStr
   const uint64_t length = std::min(range.length - skipped, uint64_t{64} << random.Below(5));
   damage->offset = range.offset + skipped;
   ImageFile& file = *image->at(range.file);
+  if (damage->kind == DamageKind::kTruncation) {
+    file.SetSize(damage->offset);
+    return true;
+  }
   std::string right;
   file.Read(damage->offset, length, &right);
   const std::string wrong = DrawWrongBytes(*damage, right, *image, sources, random);
@@ -97,9 +101,9 @@ bool DamageWholeFile(const ImageDamage& damage, const DamageSources& sources, Di
 }  // namespace
 
 std::string ToString(const ImageDamage& damage) {
-  constexpr const char* kWords[] = {"a flipped bit in ",       "a lost write in ",
-                                    "a misdirected write in ", "the loss of ",
-                                    "an old copy of ",         "another replica's "};
+  constexpr const char* kWords[] = {
+      "a flipped bit in ", "a lost write in ", "a misdirected write in ", "the truncation of ",
+      "the loss of ",      "an old copy of ",  "another replica's "};
   const std::string text = kWords[static_cast<size_t>(damage.kind)] + damage.file;
   if (damage.kind >= DamageKind::kLostFile) return text;
   return text + " at offset " + std::to_string(damage.offset);
@@ -133,7 +137,7 @@ std::optional<ImageDamage> DamageLogFile(const DamageSources& sources, const Att
                                          RandomStream& random, DiskImage* image) {
   // Damage in the last file is the most likely to be taken for the end of the log.
   ImageDamage damage{
-      static_cast<DamageKind>(random.Below(6)),
+      static_cast<DamageKind>(random.Below(7)),
       random.Below(2) == 0 ? attested.last_file() : DrawFile(*image, IsLogFile, random)};
   if (damage.file.empty()) return std::nullopt;
   if (damage.kind == DamageKind::kForeignFile) {

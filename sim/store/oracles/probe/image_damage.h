@@ -22,6 +22,7 @@ struct ImageDamage {
     kLostWrite,
     // A byte range of the file is overwritten with bytes from another offset or a similar file.
     kMisdirectedWrite,
+    kTruncation,
     kLostFile,
     kOldFile,
     kForeignFile,  // A file of the log is replaced by that of another replica.

@@ -77,12 +77,29 @@ void ImageFile::Read(uint64_t offset, uint64_t length, std::string* out) const {
                    });
 }
 
+std::string ImageFile::Contents() const {
+  std::string bytes;
+  Read(0, size_, &bytes);
+  return bytes;
+}
+
+std::shared_ptr<ImageFile> ImageFile::Clone() const {
+  auto clone = std::make_shared<ImageFile>();
+  clone->Write(0, Contents());
+  return clone;
+}
+
 class ImageDisk::OpenFile : public File {
  public:
-  OpenFile(std::shared_ptr<ImageFile> file, Executor* executor)
-      : file_(std::move(file)), executor_(executor), alive_(std::make_shared<char>()) {}
+  OpenFile(std::shared_ptr<ImageFile> file, const ImageDisk* disk)
+      : file_(std::move(file)),
+        disk_(disk),
+        executor_(disk->executor_),
+        alive_(std::make_shared<char>()) {}
 
   absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {
+    if (disk_->free_bytes_ == 0 && offset + bytes.size() > file_->size())
+      return absl::ResourceExhaustedError("no space left on device");
     file_->Write(offset, bytes);
     return absl::OkStatus();
   }
@@ -110,6 +127,7 @@ class ImageDisk::OpenFile : public File {
 
  private:
   const std::shared_ptr<ImageFile> file_;
+  const ImageDisk* const disk_;
   Executor* const executor_;
   const std::shared_ptr<char> alive_;
   mutable uint64_t reads_ = 0;
@@ -123,7 +141,7 @@ absl::StatusOr<std::unique_ptr<File>> ImageDisk::Open(std::string_view name, Ope
   } else if (mode == OpenMode::kCreate) {
     return absl::AlreadyExistsError(std::string(name) + ": file exists");
   }
-  return std::make_unique<OpenFile>(it->second, executor_);
+  return std::make_unique<OpenFile>(it->second, this);
 }
 
 absl::Status ImageDisk::Rename(std::string_view from, std::string_view to) {

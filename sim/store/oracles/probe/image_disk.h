@@ -34,6 +34,8 @@ class ImageFile {
   void SetSize(uint64_t size);
   // Replaces *out with up to `length` bytes of the file, starting at `offset`.
   void Read(uint64_t offset, uint64_t length, std::string* out) const;
+  std::string Contents() const;
+  std::shared_ptr<ImageFile> Clone() const;
 
  private:
   // Returns the current content of the page, or nullptr if it is all zeros.
@@ -52,7 +54,7 @@ using DiskImage = std::map<std::string, std::shared_ptr<ImageFile>, std::less<>>
 class ImageDisk : public Disk {
  public:
   // Creates a disk with the files of `image`. Completion callbacks run on `executor`, which must
-  // outlive the disk.
+  // outlive the disk. It may be null if the disk is only read.
   ImageDisk(DiskImage image, Executor* executor)
       : image_(std::move(image)), executor_(executor), alive_(std::make_shared<char>()) {}
 
@@ -62,7 +64,10 @@ class ImageDisk : public Disk {
   [[nodiscard]] absl::Status Remove(std::string_view name) override;
   [[nodiscard]] absl::StatusOr<std::vector<std::string>> List() const override;
   void SyncDirectory(Done done) override;
+  uint64_t FreeBytes() const override { return free_bytes_; }
 
+  // Sets what FreeBytes returns. If it is 0, files cannot grow.
+  void set_free_bytes(uint64_t bytes) { free_bytes_ = bytes; }
   const DiskImage& image() const { return image_; }
 
  private:
@@ -71,6 +76,7 @@ class ImageDisk : public Disk {
   DiskImage image_;
   Executor* const executor_;
   const std::shared_ptr<char> alive_;
+  uint64_t free_bytes_ = UINT64_MAX;
 };
 
 }  // namespace paxosstore::sim

@@ -29,6 +29,9 @@ class ImageRecovery {
   EntryStore& store() { return *store_; }
   // Returns the files as recovery has left them.
   const DiskImage& image() const { return disk_.image(); }
+  ImageDisk& disk() { return disk_; }
+  // Runs the store's background work. The disk takes no time.
+  void RunFor(Duration time);
 
  private:
   DeterminismHash hash_;
@@ -38,6 +41,13 @@ class ImageRecovery {
   absl::Status status_;
   std::unique_ptr<EntryStore> store_;
 };
+
+// Returns the number of the last record that a start without repair finds, or why it refuses the
+// log. Does not change the files.
+absl::StatusOr<uint64_t> FindEndOfLog(DiskImage image, bool hints);
+
+// Returns the total size of the log's segment files, including the spare ones.
+uint64_t LogBytesOf(const DiskImage& image);
 
 }  // namespace paxosstore::sim
 

@@ -8,6 +8,7 @@
 #include "sim/store/oracles/probe/damage_probe.h"
 #include "sim/store/oracles/probe/engine_probe.h"
 #include "sim/store/oracles/probe/image_recovery.h"
+#include "sim/store/oracles/probe/log_probe.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
 
 namespace paxosstore::sim {
@@ -105,6 +106,9 @@ void PowerCutProbe::Finish() {
   const auto fail = [&](const char* oracle, const std::string& what) {
     world_->judge().Fail(oracle, host.shadow()->name() + ": " + what);
   };
+  if (ProbeLogWork(ImageOfPlatters(host.disk().directory().durable()), world_->options().store,
+                   host.shadow()->log(), {fail, [] { return false; }}, random))
+    world_->tally(kLogWorksName).Judged();
   world_->tally(kSpaceGivenBackName).Judged();
   ProbeEngineSpace(ImageOfPlatters(host.disk().directory().durable()), world_->options().engines,
                    host.shadow()->engine(), {fail, [] { return false; }});

@@ -43,8 +43,8 @@ class PowerCutProbe {
   PowerCutProbe(const PowerCutProbe&) = delete;
   PowerCutProbe& operator=(const PowerCutProbe&) = delete;
 
-  // Runs the damage probe and the check that engines free their space on one random undamaged disk,
-  // if the options enable them. Call it at the end of a run, when the disks have the longest
+  // Runs the damage probe and the checks of the stores' background work on one random undamaged
+  // disk, if the options enable them. Call it at the end of a run, when the disks have the longest
   // history.
   void Finish();
 

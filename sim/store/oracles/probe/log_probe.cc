@@ -1,0 +1,277 @@
+#include "sim/store/oracles/probe/log_probe.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "core/base/threshold.h"
+#include "sim/store/oracles/probe/image_recovery.h"
+#include "sim/store/oracles/shadow/checked_log.h"
+#include "storage/inspect/verify_log.h"
+#include "storage/log/format.h"
+
+namespace paxosstore::sim {
+namespace {
+
+constexpr uint64_t kProbedSegmentBytesMax = 16 << 10;
+constexpr uint64_t kProbedSegmentsMax = 64;
+// The probe overwrites this many objects. Their live records fill at most four segments.
+constexpr uint64_t kOverwrittenObjects = 12;
+constexpr Duration kProbedSealAfter = Milliseconds(20);
+
+// Returns the files of the log's segments by their numbers.
+std::map<uint32_t, std::string> SegmentFilesOf(const DiskImage& image) {
+  std::map<uint32_t, std::string> segments;
+  for (const auto& [name, file] : image) {
+    if (!storage::ParseSlotName(name).has_value()) continue;
+    std::string bytes;
+    file->Read(0, storage::kFirstGroupAt, &bytes);
+    const auto header = storage::DecodeSegmentHeader(bytes.substr(storage::kSegmentHeaderAt),
+                                                     storage::DecodeSlotHeader(bytes).value().mark);
+    if (header.has_value()) segments[header->segment.value()] = name;
+  }
+  return segments;
+}
+
+class LogProbe {
+ public:
+  LogProbe(const storage::StoreOptions& options, LogShadow shadow, ShadowContext context,
+           RandomStream& random)
+      : options_(options),
+        shadow_(std::move(shadow)),
+        context_(std::move(context)),
+        random_(random) {
+    context_.log_reads = &reads_;
+    options_.seal_after = kProbedSealAfter;
+    options_.free_bytes_min = 1 << 20;
+    options_.garbage_percent_max = 100;                 // This turns the cleaner's copying off.
+    options_.zero_chunk_bytes = 64 << random.Below(8);  // A block of a hint has this size too.
+  }
+
+  void Run(DiskImage image) {
+    Open(std::move(image));
+    Choose("probe:cold", "This value keeps its segment in use.");
+    CheckEnd();
+    CheckHints();
+    versions_go_back_ = true;
+    WriteLargeRecord();
+    Remove(
+        [](const std::string& name) { return !name.starts_with("probe:") || name == "probe:0"; });
+    random_.Below(2) == 0 ? CheckCleaning() : CheckFullDisk();
+    Open(recovery_->image());
+  }
+
+ private:
+  void Fail(const std::string& what) const { context_.fail(kLogWorksName, what); }
+
+  void Open(DiskImage image) {
+    log_.reset();
+    recovery_.emplace(std::move(image), options_);
+    CHECK_MSG(recovery_->status().ok(), recovery_->status().ToString());
+    log_ =
+        NewCheckedLog(&recovery_->store(), &shadow_, &context_, [](std::string_view, EntryId) {});
+  }
+
+  // Makes all writes durable, and then leaves the log idle for the given time.
+  void Sync(Duration idle = {}) {
+    const auto status = std::make_shared<absl::Status>(absl::UnavailableError("no answer"));
+    log_->Barrier([status](const absl::Status& durable) { *status = durable; });
+    recovery_->RunFor(idle);
+    CHECK_MSG(status->ok(), "the log does not sync: " + status->ToString());
+    if (open_reads_ > 0) Fail("a read is never answered");
+  }
+
+  // A read may fail only if the cleaner frees its segment meanwhile.
+  void Read(const std::string& name) {
+    ++open_reads_;
+    log_->ReadChosen(name, [this](std::optional<std::string_view> value) {
+      --open_reads_;
+      if (!value.has_value() && options_.garbage_percent_max == 100) Fail("a read fails");
+    });
+  }
+
+  void Write(EntryRecord::Kind kind, const std::string& name, EntryId entry, Ballot ballot,
+             std::string payload) {
+    auto value = std::make_shared<Value>();
+    value->id = {NodeId(1), Incarnation(1), shadow_.writes()};
+    value->live_keys = 1;
+    value->payload = std::move(payload);
+    value->elements = static_cast<Value::Elements>(random_.Below(3));
+    log_->Write({kind, name, entry, /*previous_is_chosen=*/false, ballot, ballot, value}, Done());
+  }
+
+  void Choose(const std::string& name, std::string payload) {
+    Write(EntryRecord::Kind::kChosen, name, shadow_.Of(name).highest.Next(), {},
+          std::move(payload));
+  }
+
+  void Remove(absl::FunctionRef<bool(const std::string&)> is_removed) {
+    for (const auto& [name, object] : shadow_.objects()) {
+      if (!object.log().unrecorded && is_removed(name)) log_->Write(RemovalOf(name), Done());
+    }
+    Sync();
+  }
+
+  // Returns about how many bytes the change has appended.
+  uint64_t ChangeRandomObject() {
+    const std::string name = "probe:" + std::to_string(random_.Below(kOverwrittenObjects));
+    const LogState state = shadow_.Of(name).log();
+    const uint64_t kind = random_.Below(!state.unrecorded ? 8 : versions_go_back_ ? 6 : 4);
+    if (state.chosen != EntryId() && random_.Below(4) == 0) Read(name);
+    if (kind >= 6) {
+      kind == 6 ? log_->Write(RemovalOf(name), Done()) : log_->Release(name, state.chosen);
+      return 0;
+    }
+    const std::string payload(random_.Below(options_.segment_bytes / 12), 'x');
+    const Ballot ballot{state.pending.promised.round + 1, NodeId(1)};
+    kind < 4 ? Choose(name, payload)
+             : Write(EntryRecord::Kind::kAccept, name, state.chosen.Next(), ballot, payload);
+    return payload.size() + 40;
+  }
+
+  void FillSegments(uint64_t segments) {
+    constexpr uint64_t kSyncsPerSegment = 4;
+    for (uint64_t i = 0; i < segments * kSyncsPerSegment; ++i) {
+      for (uint64_t bytes = 0; bytes < options_.segment_bytes / kSyncsPerSegment;)
+        bytes += ChangeRandomObject();
+      Sync();
+    }
+  }
+
+  // Returns a copy of the files in which the record with `text` is damaged. Returns nullopt if its
+  // segment has no room for a seal.
+  std::optional<DiskImage> WithDamageIn(std::string_view text) const {
+    DiskImage image = recovery_->image();
+    std::shared_ptr<ImageFile>& file = image.at(SegmentFilesOf(image).rbegin()->second);
+    const size_t at = file->Contents().find(text);
+    if (at == std::string::npos || at + 4 * storage::kHeaderBytes > file->size())
+      return std::nullopt;
+    file = file->Clone();
+    file->Write(at, "?");
+    return image;
+  }
+
+  // Follows one write: first its damage looks like a torn tail, then a seal attests it, and then
+  // the file `memory` names it.
+  void CheckEnd() {
+    constexpr char kText[] = "the last write";
+    Sync(Seconds(2));
+    DiskImage outdated = recovery_->image();
+    const std::string last = SegmentFilesOf(outdated).rbegin()->second;
+    outdated[last] = outdated[last]->Clone();
+    Choose("probe:0", kText);
+    Sync();
+    if (SegmentFilesOf(recovery_->image()).rbegin()->second != last) return;
+    if (const auto image = WithDamageIn(kText)) {
+      ImageDisk intact(recovery_->image(), nullptr), torn(*image, nullptr);
+      const admin::LogReport report = admin::VerifyLog(&torn).value();
+      if (admin::VerifyLog(&intact).value().torn() || !report.torn() || !report.damages.empty())
+        Fail("`log verify` does not tell a torn tail from a complete write or from damage");
+    }
+    recovery_->RunFor(kProbedSealAfter * 3);
+    if (const auto image = WithDamageIn(kText); image && FindEndOfLog(*image, /*hints=*/true).ok())
+      Fail("an idle log is not sealed, so damage to its last write goes unnoticed");
+    recovery_->RunFor(Seconds(1));
+    outdated["memory"] = recovery_->image().at("memory");
+    if (FindEndOfLog(outdated, /*hints=*/true).ok())
+      Fail("the loss of a write that was durable a second ago goes unnoticed");
+  }
+
+  // A start does not read a segment that has a usable hint, so it does not see damage there.
+  void CheckHints() {
+    const uint32_t first = SegmentFilesOf(recovery_->image()).rbegin()->first + 1;
+    FillSegments(2);
+    options_.hints = true;
+    Open(recovery_->image());
+    // A writer that reads less in one step than the probe appends need not catch up.
+    if (IS_LOWERED(kHintedBytes)) return FillSegments(2);
+    // The writer may be busy with an older segment, which may be larger than usual.
+    uint64_t largest = 0;
+    for (const auto& [number, name] : SegmentFilesOf(recovery_->image()))
+      largest = std::max(largest, recovery_->image().at(name)->size());
+    FillSegments(8 + 3 * largest / options_.segment_bytes);
+    DiskImage image = recovery_->image();
+    const std::map<uint32_t, std::string> segments = SegmentFilesOf(image);
+    for (const auto& [number, name] : segments) {
+      if (number < first || number > first + 5) continue;
+      image[name] = image[name]->Clone();
+      image[name]->Zero(storage::kFirstGroupAt + storage::kHeaderBytes,
+                        storage::kRecordHeaderBytes);
+    }
+    if (const absl::Status read = FindEndOfLog(image, /*hints=*/true).status(); !read.ok())
+      Fail("a start reads a segment that has been full for long: " + read.ToString());
+  }
+
+  // The record needs a larger file, for which the log may have to wait.
+  void WriteLargeRecord() {
+    recovery_->disk().set_free_bytes(random_.Below(2) == 0 ? 0 : UINT64_MAX);
+    Choose("probe:0", std::string(options_.segment_bytes * 3 / 2, 'x'));
+    recovery_->RunFor(Milliseconds(300));
+    Choose("probe:1", "This record waits behind the large one.");
+    recovery_->disk().set_free_bytes(UINT64_MAX);
+    Sync(Seconds(1));
+  }
+
+  void CheckFiles(uint64_t segments_max) const {
+    const DiskImage& image = recovery_->image();
+    for (const auto& [name, file] : image) {
+      const std::optional<uint64_t> hinted = storage::ParseHintName(name);
+      if (name.starts_with("new-") || (hinted && !image.contains(storage::SlotName(*hinted))))
+        Fail("the log keeps the useless file " + name);
+      if (storage::ParseSlotName(name).has_value() && file->size() > options_.segment_bytes)
+        Fail(name + " is not cut back after its large record has been removed");
+    }
+    if (LogBytesOf(image) <= segments_max * options_.segment_bytes) return;
+    Fail("the log has little live data, but " +
+         std::to_string(LogBytesOf(image) / options_.segment_bytes) + " files");
+  }
+
+  // Half of the full segments may be garbage. The log keeps up to twice the wanted spare files.
+  void CheckCleaning() {
+    options_.garbage_percent_max = 50;
+    Open(recovery_->image());
+    FillSegments(12 + LogBytesOf(recovery_->image()) / options_.segment_bytes / 2);
+    CheckFiles(12 + 2 * std::max(options_.spare_segments, 1u));
+  }
+
+  // On a full disk the log frees space without waiting for writes, and keeps one spare file.
+  void CheckFullDisk() {
+    FillSegments(3);
+    Remove([](const std::string& name) { return name != "probe:cold"; });
+    for (const bool is_full : {true, false}) {
+      recovery_->disk().set_free_bytes(is_full ? options_.free_bytes_min - 1 : UINT64_MAX);
+      log_->LookForRoom();
+      if (log_->HasRoom() == is_full || log_->ShortOfRoom() != is_full)
+        Fail("the log is wrong about the free space of its disk");
+      Sync();
+      Choose("probe:0", "This record declares the cleaned segments free.");
+      Sync();
+      if (is_full) CheckFiles(5);
+    }
+  }
+
+  storage::StoreOptions options_;
+  LogShadow shadow_;
+  Tally reads_;
+  ShadowContext context_;
+  RandomStream& random_;
+  uint64_t open_reads_ = 0;
+  // Whether a removed object may begin again at entry 1, as after a move. That invalidates hints.
+  bool versions_go_back_ = false;
+  std::optional<ImageRecovery> recovery_;
+  std::unique_ptr<EntryStore> log_;  // This checks the store of `recovery_`.
+};
+
+}  // namespace
+
+bool ProbeLogWork(DiskImage image, const storage::StoreOptions& options, const LogShadow& shadow,
+                  const ShadowContext& context, RandomStream& random) {
+  if (shadow.has_lost() || options.segment_bytes > kProbedSegmentBytesMax ||
+      LogBytesOf(image) > kProbedSegmentsMax * options.segment_bytes)
+    return false;
+  LogProbe(options, shadow, context, random).Run(std::move(image));
+  return true;
+}
+
+}  // namespace paxosstore::sim
