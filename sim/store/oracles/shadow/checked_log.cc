@@ -64,6 +64,19 @@ class CheckedLog final : public EntryStore {
     store_->WriteState(object, state, NoteWhenDurable(std::move(durable)));
   }
   void Barrier(Done durable) override { store_->Barrier(NoteWhenDurable(std::move(durable))); }
+  void WriteGenerations(const Generations& generations, Done durable) override {
+    auto note = [shadow = shadow_, number = shadow_->WriteGenerations(generations),
+                 durable = std::move(durable)](absl::Status status) mutable {
+      if (status.ok()) shadow->OnGenerationsDurable(number);
+      std::move(durable)(std::move(status));
+    };
+    store_->WriteGenerations(generations, std::move(note));
+  }
+  void EmptyQuarantine(const std::vector<std::string>& files) override {
+    if (!generations().knows_all)
+      context_->fail(kElementsKeptName, "damaged files are deleted before all objects are known");
+    store_->EmptyQuarantine(files);
+  }
   bool Forget(std::string_view object) override {
     if (!store_->Forget(object)) return false;
     shadow_->Set(object, kForgottenState);
@@ -79,9 +92,6 @@ class CheckedLog final : public EntryStore {
   Incarnation incarnation() const override { return store_->incarnation(); }
   uint64_t durable_upto() const override { return store_->durable_upto(); }
   const Generations& generations() const override { return store_->generations(); }
-  void WriteGenerations(const Generations& generations, Done durable) override {
-    store_->WriteGenerations(generations, std::move(durable));
-  }
   uint64_t Scrub(std::string_view object) override { return store_->Scrub(object); }
   bool HasRoom() override { return store_->HasRoom(); }
   bool ShortOfRoom() const override { return store_->ShortOfRoom(); }
@@ -89,9 +99,6 @@ class CheckedLog final : public EntryStore {
   uint32_t data_format() const override { return store_->data_format(); }
   absl::Status RaiseDataFormat(uint32_t format) override { return store_->RaiseDataFormat(format); }
   Quarantine quarantine() const override { return store_->quarantine(); }
-  void EmptyQuarantine(const std::vector<std::string>& files) override {
-    store_->EmptyQuarantine(files);
-  }
   void Visit(std::string_view after, size_t limit,
              absl::FunctionRef<void(const Summary&)> visit) const override {
     store_->Visit(after, limit, visit);
@@ -147,11 +154,15 @@ class CheckedLog final : public EntryStore {
 };
 
 void CheckedLog::CheckRecovered() {
+  if (shadow_->intact() && !shadow_->MayRecover(generations()))
+    Fail("memory", "a restart finds other generations than those that were written");
+  shadow_->OnGenerationsDurable(shadow_->WriteGenerations(generations()));
   std::set<std::string> names;
   for (const auto& [name, object] : shadow_->objects()) names.insert(name);
   store_->Visit({}, SIZE_MAX, [&names](const Summary& one) { names.emplace(one.object); });
   // Other oracles check what a log may forget when it knows of a loss.
-  const bool may_have_lost = !KeepsEarlierEntries() || !generations().knows_all;
+  const bool may_have_lost =
+      (!KeepsEarlierEntries() && !shadow_->intact()) || !generations().knows_all;
   for (const std::string& name : names) {
     const absl::StatusOr<LogState> found = store_->Load(name);
     if (!found.ok()) CheckError(name, found.status());
@@ -160,7 +171,9 @@ void CheckedLog::CheckRecovered() {
                      ExpectedAndSeen("at most entry " + ToString(shadow_->Of(name).highest),
                                      DescribeLogState(*found)));
     }
-    if (may_have_lost || !found.ok()) {
+    // A salvaged segment is read again at each start, as long as its file has not been reused.
+    if (may_have_lost || !found.ok() || !shadow_->Of(name).known ||
+        (found->recovering && !KeepsEarlierEntries())) {
       shadow_->Adopt(name, found.ok() ? std::optional(*found) : std::nullopt);
     } else if (!shadow_->OnRecovered(name, *found)) {
       const LogShadow::Object& object = shadow_->Of(name);
@@ -242,6 +255,11 @@ absl::StatusOr<ValuePtr> CheckedLog::LoadEntry(std::string_view name, EntryId en
   if (!value.ok()) {
     CheckError(name, value.status());
     return value;
+  }
+  if (shadow_->falsify != nullptr && *value != nullptr) {
+    auto other = std::make_shared<Value>(**value);
+    shadow_->falsify(name, *other);
+    if (!HaveSameContent(other, *value)) return other;
   }
   const LogShadow::Object& object = shadow_->Of(name);
   const auto written = object.chosen.find(entry);

@@ -103,6 +103,27 @@ bool LogShadow::OnRecovered(std::string_view name, const LogState& found) {
   return true;
 }
 
+uint64_t LogShadow::WriteGenerations(const Generations& generations) {
+  return generations_.emplace(generations_.rbegin()->first + 1, generations).first->first;
+}
+
+void LogShadow::OnGenerationsDurable(uint64_t number) {
+  generations_.erase(generations_.begin(), generations_.lower_bound(number));
+}
+
+bool LogShadow::MayRecover(const Generations& found) const {
+  return std::ranges::any_of(generations_, [&found](const auto& write) {
+    Generations expected = write.second;
+    // The log may conclude by itself that it has lost votes, or that its disk is no longer empty.
+    expected.announced &= found.announced;
+    expected.knows_all &= found.knows_all;
+    if (found.blank == 0) expected.blank = 0;
+    if (!expected.configuration.changed()) expected.configuration = {};
+    if (!expected.configuration.changed() || !found.knows_all) expected.taken_over = {};
+    return found == expected;
+  });
+}
+
 void LogShadow::Adopt(std::string_view name, const std::optional<LogState>& found) {
   has_lost_ = true;
   Object& object = FindOrAdd(name);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -67,6 +68,20 @@ class LogShadow {
   // Returns true if the log has ever restarted after a possible data loss (see Adopt). It may then
   // lack earlier entries.
   bool has_lost() const { return has_lost_; }
+  // Whether the disk has kept everything since the log was last opened. Its next start must then
+  // find all durable states, even if an earlier start has followed a loss.
+  bool intact() const { return intact_; }
+  void set_intact(bool intact) { intact_ = intact; }
+
+  // Records a write of the Generations, and returns its number for OnGenerationsDurable.
+  uint64_t WriteGenerations(const Generations& generations);
+  void OnGenerationsDurable(uint64_t number);
+  // Returns true if a start may find these Generations.
+  bool MayRecover(const Generations& found) const;
+
+  // If this is set, CheckedLog::LoadEntry passes each value through it. That simulates a replica
+  // whose value differs from those of the others.
+  std::function<void(std::string_view object, Value& value)> falsify;
 
  private:
   Object& FindOrAdd(std::string_view object);
@@ -77,6 +92,9 @@ class LogShadow {
   uint64_t writes_ = 0;
   uint64_t durable_ = 0;
   bool has_lost_ = false;
+  bool intact_ = false;
+  // The Generations that a crash may leave, by the numbers of their writes.
+  std::map<uint64_t, Generations> generations_ = {{0, {}}};
 };
 
 // Returns true if both values are null, or are equal in all fields and not only in their ids.

@@ -28,12 +28,20 @@ std::unique_ptr<CheckedStores> StoreShadow::Wrap(EntryStore* entries, StorageEng
                                                  Executor* executor) {
   const DiskModel::QuietReads quiet(options_.disk);
   auto stores = std::make_unique<CheckedStores>();
+  // The loss of a whole disk shows at the next start. Damage to a file may show at any later one.
+  const DiskCounters& faults = options_.disk->counters();
+  const uint64_t losses = faults.wipes + faults.rollbacks + faults.failed_calls;
+  const uint64_t damages = faults.failed_reads + faults.misreads + faults.lost_writes +
+                           faults.misdirected_writes + faults.lying_syncs + faults.flipped_bits +
+                           faults.lost_files;
+  log_.set_intact(std::exchange(losses_, losses) == losses && damages == 0);
   stores->entries =
       NewCheckedLog(entries, &log_, &context_, std::bind_front(&StoreShadow::CheckRelease, this));
   const auto count_restart = [this](const std::string& oracle, bool is_exempt) {
     options_.judge->tally(oracle + ": restarts").JudgedUnless(is_exempt, kDiskIsHarmed);
   };
-  if (!log_.objects().empty()) count_restart(kLogShadowName, log_.has_lost());
+  const bool is_compared = !log_.has_lost() || (log_.intact() && entries->generations().knows_all);
+  if (!log_.objects().empty()) count_restart(kLogShadowName, !is_compared);
   if (engine_.versions() > 0) count_restart(kEngineShadowName, harmed());
   // The state that a start has found is durable now, but after a loss OnLogDurable may not be
   // called for it.

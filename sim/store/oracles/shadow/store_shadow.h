@@ -80,7 +80,10 @@ class StoreShadow {
   // engine was never given that entry, or the entry is not yet durable in the log.
   void OnEngineDurable(std::string_view object, EntryId entry);
   // Called when the node deletes the stores. Any part of them may be left after a crash.
-  void OnDeleted() { deleted_ = true; }
+  void OnDeleted() {
+    deleted_ = true;
+    losses_.reset();
+  }
 
   // Called when the simulator writes wrong data into the engine on purpose, to test repair.
   // Disables the checks that replicas have the same data at the same log entry.
@@ -98,6 +101,7 @@ class StoreShadow {
   const std::string& name() const { return options_.name; }
   const EngineShadow& engine() const { return engine_; }
   const LogShadow& log() const { return log_; }
+  LogShadow& log() { return log_; }
   // Returns the number of calls of OnEngineDurable so far.
   uint64_t engine_reports() const { return engine_reports_; }
   // Returns the sequence number of the last log record that has become durable.
@@ -121,6 +125,8 @@ class StoreShadow {
   uint64_t engine_reports_ = 0;
   uint64_t last_log_record_ = 0;
   uint64_t openings_ = 0;
+  // How often the disk had been emptied or rolled back, or had failed a call, at the last start.
+  std::optional<uint64_t> losses_;
   bool deleted_ = false;
   bool falsified_ = false;
 };
