@@ -7,11 +7,13 @@
 // - It knows all objects only when, in each of its groups, a quorum without itself has listed them.
 //   kept_votes.cc checks the objects themselves.
 // - It does not report that its data is complete while it asks others for elements.
+// - Its statistics name the recovering objects that anti-entropy has passed.
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "core/cluster/members_object.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
@@ -122,6 +124,42 @@ class CompleteRepair final : public Oracle {
 STORE_ORACLE(CompleteRepair, "repair is complete",
              "A replica that has lost data claims to be back only when the others have fenced its "
              "past and a quorum has listed its objects.");
+
+class NamedRecoveries final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kThisBuild;
+  using Oracle::Oracle;
+
+  void OnOpened(ObservedReplica& self) override { steps_[self] = {}; }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    const auto* const digest = std::get_if<VersionDigest>(&message.body);
+    if (digest == nullptr) return;
+    const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
+    Step& step = steps_[self];
+    if (self.shard() == nullptr || step.round == digest->round) return;
+    const Step before = std::exchange(step, {digest->round, {}});
+    if (self.entries().counts().recovering == 0) return;
+    // The statistics have room for the first names only.
+    self.entries().Visit("", ShardStats::kNamesMax / 2, [&](const EntryStore::Summary& one) {
+      if (one.recovering) step.recovering.emplace(one.object);
+    });
+    for (const VersionDigest::Item& item : digest->items) {
+      if (before.recovering.contains(item.object) && step.recovering.contains(item.object) &&
+          std::ranges::count(self.process().stats().recovering, item.object) == 0)
+        Fail(self, "does not report that " + item.object + " is recovering");
+    }
+  }
+
+ private:
+  // The objects that were recovering at the end of a step of anti-entropy.
+  struct Step {
+    uint64_t round = 0;
+    std::set<std::string> recovering;
+  };
+  PerReplica<Step> steps_;
+};
+STORE_ORACLE_PART(NamedRecoveries, "repair is complete");
 
 }  // namespace
 }  // namespace paxosstore::sim

@@ -13,6 +13,7 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/convergence.h"
+#include "sim/store/oracles/shadow/store_shadow.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/end_phases.h"
 #include "sim/store/shards/world.h"
@@ -136,6 +137,7 @@ class RepairPhase {
   void RotColdValue();
   void AlterColdElement();
   void ChangeMembers();
+  void DivergeColdValue();
   Duration RepairTimeMax();
   Problem FindDifference(const std::string& object);
   Problem FindRejoining();
@@ -177,6 +179,56 @@ void RepairPhase::Run() {
       (times.inventory + times.copy) * 4 * int64_t{world_.options().shard->repair_slowdown_max};
   Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
         [&] { return FindRecovering(); });
+  if (spec_.damage != Damage::kMemberChange && spec_.load != Load::kNewKeys) DivergeColdValue();
+}
+
+// Lets the victim read another value for a chosen entry, as if its data directory were a clone.
+// Another replica must report that, and the reports must end some time after the difference.
+void RepairPhase::DivergeColdValue() {
+  constexpr Duration kReportedFor = Seconds(60);
+  load_.reset();
+  const BackgroundTimes times = BackgroundTimesOf(world_);
+  const Duration limit = kRepairSlack + (times.anti_entropy_round + times.scrub_round) * 4;
+  const std::vector<NodeId> holders = world_.HoldersOf(kColdString);
+  if (std::ranges::count(holders, victim_) == 0 || limit > kReportedFor) return;
+  const ShardId shard = world_.placement().ShardOfObject(kColdString);
+  LogShadow& log = world_.replica(victim_, shard).shadow()->log();
+  // Only the comparison of values reads single entries of an object without elements.
+  log.falsify = [field = random_.Below(4)](std::string_view object, Value& value) {
+    if (object != kColdString) return;
+    if (field == 0) value.payload += '!';
+    if (field == 1) value.id.proposer = value.id.proposer.Next();
+    if (field == 2) value.id.incarnation = value.id.incarnation.Next();
+    if (field == 3) ++value.id.number;
+  };
+  const EntryId entry = VictimOf(kColdString).replica().Inspect(kColdString).chosen;
+  const auto is_reported = [&] {
+    return std::ranges::any_of(holders, [&](NodeId node) {
+      const ShardStats stats = world_.host(node, shard).replica().stats();
+      CHECK_EQ(stats.objects_diverged, stats.diverged.size());
+      return stats.diverged.size() == 1 && stats.diverged[0].object == kColdString &&
+             stats.diverged[0].peer == victim_ && stats.diverged[0].entry == entry;
+    });
+  };
+  Await(limit, [&] { return is_reported() ? Problem() : "nobody reports a different value"; });
+  // A minute costs too many events in a large or busy cluster.
+  const ShardOptions& options = *world_.options().shard;
+  const bool waits =
+      world_.nodes().size() * world_.shards().size() <= 6 &&
+      std::min(options.anti_entropy_every, options.heartbeat_every) >= Seconds(1) / 2;
+  const auto expect_report_after = [&](Duration time) {
+    world_.RunFor(time);
+    if (!is_reported()) world_.Abort(kRepairEndsName, "the report of a different value ends early");
+  };
+  const bool lasts = waits && random_.Below(2) == 0;
+  if (lasts) expect_report_after(kReportedFor + options.anti_entropy_every * 2);
+  log.falsify = nullptr;
+  if (!waits) return;
+  if (random_.Below(2) == 0) WriteAll({{"SET", kColdString, "overwritten"}});
+  if (!lasts) expect_report_after(kReportedFor / 2);
+  // Each checksum goes to a random peer, so it may take many rounds to reach the reporting one.
+  Await(kReportedFor + limit * 32,
+        [&] { return is_reported() ? "equal values are reported as different" : Problem(); });
 }
 
 void RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
