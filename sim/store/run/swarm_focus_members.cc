@@ -73,6 +73,7 @@ void DrawPlannedChangesRun(RandomStream& random, Scenario* scenario) {
     workload = {.clients = 6, .objects = 2, .mix = {{"append", 3}, {"get", 1}, {"del", 1}}};
     workload.use.pipelines = {1, 1};
   }
+  if (clients == 2 && random.Below(2) == 0) workload.use.pipelines = {1, 1};
   workload.think = Milliseconds(2 << random.Below(3));
   if (random.Below(2) == 0) *scenario->world.shard = {};
   if (random.Below(3) == 0) scenario->faults["planned_stops"] = RateOf(1500, 50);
