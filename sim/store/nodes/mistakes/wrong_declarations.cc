@@ -29,7 +29,6 @@ class Redeclaration {
     }
     mistake_.ExpectLog(mistake_.victim(), "is refused: the key \"op:one:");
     ReadKeysEverywhere();
-    DeleteKeys();
     WriteDuringChange();
     mistake_.desk().Sleep(Milliseconds(300));
     ReadKeysEverywhere();
@@ -89,14 +88,23 @@ class Redeclaration {
     mistake_.Expect([&] { return WriteLastKey(); }, kMistakeHarmlessName,
                     "no node accepts " + attempted_.back());
   }
-  // Writes a key soon after the change has begun, or at a node that has not learned of its end.
+  // Deletes the keys, which lets the change begin. Then writes a key soon after the change has
+  // begun, or at a node that has not learned of its end.
   void WriteDuringChange() {
     RandomStream random = mistake_.desk().Draw("write during a declaration");
     const bool is_early = random.Below(3) == 0;
+    // The log lines of an earlier change must not count.
+    std::map<NodeId, ptrdiff_t> earlier_lines;
+    for (const NodeId node : cluster_.nodes())
+      earlier_lines[node] = std::ssize(cluster_.LogOf(node));
+    DeleteKeys();
     const auto has_logged = [&](NodeId node) {
+      const std::vector<std::string>& log = cluster_.LogOf(node);
+      const char* const words = is_early ? "single_objects: changing" : "single_objects: agreed";
       return cluster_.status().IsSettledMember(node) &&
-             mistake_.HasLogged(node,
-                                is_early ? "single_objects: changing" : "single_objects: agreed");
+             std::any_of(
+                 log.begin() + earlier_lines[node], log.end(),
+                 [words](const std::string& line) { return line.find(words) != line.npos; });
     };
     const Instant deadline = cluster_.now() + Seconds(5);
     while (cluster_.now() < deadline && std::ranges::none_of(cluster_.nodes(), has_logged))
