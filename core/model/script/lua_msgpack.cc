@@ -52,7 +52,7 @@ void Packer::PutSize(size_t size, size_t short_max, uint8_t short_code, uint8_t 
 }
 
 void Packer::PutNumber(lua_Number number) {
-  const bool whole = number == std::trunc(number) && std::abs(number) < 9e15;
+  const bool whole = number == std::trunc(number) && number >= -0x1p63 && number < 0x1p63;
   if (!whole) {
     const auto shorter = static_cast<float>(number);
     if (shorter == number) return Put(0xca, std::bit_cast<uint32_t>(shorter));
