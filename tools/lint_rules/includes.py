@@ -174,8 +174,8 @@ class IndependentReference:
     name = "independent-reference"
     about = "the reference model and the checker of histories use no evaluation code of core/model"
 
-    # The model may use only the standard library and the plain data of a reply. The checker also reads commands.
-    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|"sim/store/model/reference/\w+\.h"|"core/model/reply\.h"')
+    # The model may use only the standard library, Lua and the plain data of a reply. The checker also reads commands.
+    _MODEL_MAY_INCLUDE = re.compile(r'<\w+>|<lua5\.1/lua\.hpp>|"sim/store/model/reference/\w+\.h"|"core/model/reply\.h"')
     _CHECKER_MAY_INCLUDE = re.compile(r'"core/model/(reply|command|command_table)\.h"|"(?!core/model/).*"|<.*>')
     # The allowed headers also declare these evaluation functions, so calls to them are checked separately.
     _EVALUATES = re.compile(r"\b(Evaluate|ContentOf|RemoveExpired|Bulks|FirstBulk)\s*\(|(->|\.)evaluate\b")

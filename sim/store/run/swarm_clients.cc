@@ -152,7 +152,11 @@ void DrawMix(RandomStream& random, bool has_size_limit, WorkloadSpec* workload) 
   if (types.contains(model::KeyType::kStream))
     DrawStreamMix(random, workload->nameless.numerator == 0, mix);
   if (random.Below(2) == 0) mix.AddSome("any type", 2);
-  if (random.Below(8) == 0) mix.Add("eval/call", 20);
+  const uint64_t scripts = random.Below(8);
+  if (scripts == 0) mix.Add("eval/call", 20);
+  if (scripts == 1) {
+    for (const CommandForm& form : FormsOf("any type: scripts")) mix.Add(form.name, 4);
+  }
   DrawExpiry(random, types.contains(model::KeyType::kString), mix, &workload->sizes);
   // Without DEL, a key would keep a wrong type for the rest of the run.
   mix.Add("del", 1u << random.Below(3));

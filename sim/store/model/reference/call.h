@@ -34,6 +34,7 @@ struct Execution {
       false;  // False in a script or among several commands, where nothing blocks.
   bool may_be_declared = true;  // See Step::may_be_declared.
   bool undecidable = false;     // True if a command has too many possible effects to enumerate.
+  Transport transport = Transport::kDirect;
 };
 
 // Parses `text` as a 64-bit integer in canonical decimal form. Returns nullopt for any other text.

@@ -100,6 +100,9 @@ void KeepPage(std::vector<T>& items, int64_t offset, int64_t count) {
   if (count >= 0 && count < std::ssize(items)) items.erase(items.begin() + count, items.end());
 }
 
+// Returns true if `text` matches a pattern of KEYS or MATCH.
+bool FitsGlob(const std::string& text, std::string_view pattern);
+
 // The scores and members of a sorted set, in the order of their ranks.
 using Ranking = std::vector<std::pair<double, std::string>>;
 Ranking RankingOf(const SortedSet& set, bool descending = false);

@@ -19,6 +19,7 @@ constexpr size_t kUnansweredExecutionsMax = 2048;
 Reply ExecuteOne(const Step& step, size_t index, Execution* execution) {
   const Reply* const seen = step.replies == nullptr ? nullptr : &(*step.replies)[index];
   execution->may_be_declared = step.may_be_declared;
+  execution->transport = step.transport;
   execution->may_have_waited =
       step.commands.size() == 1 && !step.commands[0].name.starts_with("eval");
   return Execute(step.commands[index].name, step.commands[index].args, seen, execution);

@@ -114,23 +114,6 @@ std::bitset<256> TakeGlobItem(std::string_view& pattern) {
   return negated ? ~bytes : bytes;
 }
 
-bool FitsGlob(const std::string& text, std::string_view pattern) {
-  // fits[n] says whether the items so far match the first n bytes.
-  std::vector<bool> fits(text.size() + 1);
-  fits[0] = true;
-  while (!pattern.empty()) {
-    const bool star = pattern[0] == '*';
-    const std::bitset<256> bytes = TakeGlobItem(pattern);
-    const std::vector<bool> before = fits;
-    fits[0] = star && before[0];
-    for (size_t n = 0; n < text.size(); ++n) {
-      fits[n + 1] =
-          star ? before[n + 1] || fits[n] : before[n] && bytes[static_cast<uint8_t>(text[n])];
-    }
-  }
-  return fits.back();
-}
-
 // Returns the cursor at which a scan finds `name`: the high 52 bits of SplitMix64 of its FNV-1a
 // hash. Cursors work at every node and never expire, so this function is a part of the
 // specification.
@@ -173,6 +156,23 @@ Reply ScanElements(Call& call) {
 }
 
 }  // namespace
+
+bool FitsGlob(const std::string& text, std::string_view pattern) {
+  // fits[n] says whether the items so far match the first n bytes.
+  std::vector<bool> fits(text.size() + 1);
+  fits[0] = true;
+  while (!pattern.empty()) {
+    const bool star = pattern[0] == '*';
+    const std::bitset<256> bytes = TakeGlobItem(pattern);
+    const std::vector<bool> before = fits;
+    fits[0] = star && before[0];
+    for (size_t n = 0; n < text.size(); ++n) {
+      fits[n + 1] =
+          star ? before[n + 1] || fits[n] : before[n] && bytes[static_cast<uint8_t>(text[n])];
+    }
+  }
+  return fits.back();
+}
 
 std::span<const CommandRow> SampleCommands() {
   static constexpr CommandRow kRows[] = {

@@ -1,9 +1,13 @@
 #include "sim/store/model/reference/scripts.h"
 
+#include <cstdio>
+#include <cstdlib>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "sim/store/model/reference/commands.h"
+#include "sim/store/model/reference/interpreter.h"
 
 namespace paxosstore::sim::reference {
 namespace {
@@ -27,6 +31,73 @@ Reply CallAnyCommand(Call& call, Access access, std::span<const std::string> wor
   return seen != nullptr && Matches(reply, *seen, Transport::kScript) ? *seen : reply;
 }
 
+// Returns what becomes of `reply` if a script gets it in RESP3 and returns it.
+Reply ThroughResp3(Reply reply) {
+  using enum Reply::Kind;
+  if (reply.kind == kNullArray) return Reply::Null();
+  if (reply.kind == kKeyed) reply.kind = kMap;
+  // A nil ends a Lua array.
+  reply.items.erase(std::ranges::find(reply.items, Reply::Null()), reply.items.end());
+  if (reply.kind != kPairs) return reply;
+  std::vector<Reply> pairs;
+  for (size_t i = 0; i < reply.items.size(); i += 2) {
+    char score[32];
+    std::snprintf(score, sizeof(score), "%.17g", std::atof(reply.items[i + 1].text.c_str()));
+    pairs.push_back(Reply::Array({reply.items[i], Reply::Double(score)}));
+  }
+  return Reply::Array(pairs);
+}
+
+// Turns the arrays of `seen` into maps where `expected` has maps.
+void RestoreMaps(const Reply& expected, Reply& seen) {
+  if (expected.kind == Reply::Kind::kMap && seen.kind == Reply::Kind::kArray)
+    seen.kind = expected.kind;
+  for (size_t i = 0; i < std::min(expected.items.size(), seen.items.size()); ++i)
+    RestoreMaps(expected.items[i], seen.items[i]);
+}
+
+// Returns the client's reply if it differs from a script's `result` only in the form of its maps,
+// and otherwise `result`. Lua does not keep their order, and in RESP2 they look like arrays.
+Reply WithMapsAsSeen(Call& call, const Reply& result) {
+  const bool is_direct = call.execution().transport == Transport::kDirect;
+  if (call.seen() == nullptr || (is_direct && result.kind != Reply::Kind::kMap)) return result;
+  Reply seen = *call.seen();
+  if (!is_direct) RestoreMaps(result, seen);
+  return Matches(result, seen, Transport::kResp3) ? *call.seen() : result;
+}
+
+Reply CallInResp3(Call& call) {
+  const Reply reply = Execute(InLowerCase(call[3]), call.From(4), nullptr, &call.execution());
+  return WithMapsAsSeen(call, ThroughResp3(reply));
+}
+
+// Returns a reply that stands for any error that contains `part`.
+Reply ErrorWith(const Call& call, const std::string& part) {
+  const bool fits = call.seen() == nullptr || call.seen()->text.find(part) != std::string::npos;
+  return fits ? AnyError() : Reply::Error("... " + part + " ...");
+}
+
+// The equivalent of kScanScript.
+Reply ScanInScript(Call& call) {
+  std::string pattern = "*", type;
+  for (size_t i = 3; i + 1 < call.size(); ++i) {
+    if (call[i] == "KEYS" || call[i] == "MATCH") pattern = call[i + 1];
+    if (call[i] == "TYPE") type = InLowerCase(call[i + 1]);
+  }
+  std::multiset<std::string> found;
+  if (call[3] == "HSCAN") {
+    for (const auto& [field, value] : call.Get<Hash>(call[4])) {
+      if (FitsGlob(field, pattern)) found.insert(field + "=" + value);
+    }
+  } else if (call.Require(pattern.starts_with('{'))) {
+    for (const auto& [key, entry] : State(call.execution().state)) {
+      const bool has_type = type.empty() || type == TypeOf(*entry.value);
+      if (has_type && FitsGlob(key, pattern) && call.Find(key) != nullptr) found.insert(key);
+    }
+  }
+  return Reply::Array(AsBulks(found));
+}
+
 // The arguments are the script, the number of keys, the keys, and then ARGV.
 template <Access kAccess>
 Reply Eval(Call& call) {
@@ -34,6 +105,16 @@ Reply Eval(Call& call) {
     return CallAnyCommand(call, kAccess, words);
   const std::string& script = call[0];
   bool& unknown = call.execution().unknown_form;
+  if (script == kResp3Script) return CallInResp3(call);
+  if (script == kScanScript) return ScanInScript(call);
+  if (script == kPicksScript) return Count(1);
+  if (const size_t mark = script.rfind(kFailingMark); mark != script.npos)
+    return ErrorWith(call, script.substr(mark + kFailingMark.size()));
+  if (script.ends_with(kInterpretedMark)) {
+    const std::optional<Reply> reply = Interpret(script);
+    unknown |= !reply.has_value();
+    return WithMapsAsSeen(call, reply.value_or(AnyError()));
+  }
   const bool takes_two = script == kExtendScript || script == kHsetAndFailScript;
   unknown |= call[1] != "1" || call.size() < (takes_two ? 5 : 4);
   const std::string& first = call[3];

@@ -1,5 +1,5 @@
-// The Lua scripts that simulated clients send. The reference model has no
-// interpreter: scripts.cc has a hand-written equivalent of each script.
+// The Lua scripts that simulated clients send. The reference model interprets only scripts that
+// use no keys. For each other script, scripts.cc has a hand-written equivalent.
 #ifndef PAXOSSTORE_SIM_STORE_MODEL_REFERENCE_SCRIPTS_H_
 #define PAXOSSTORE_SIM_STORE_MODEL_REFERENCE_SCRIPTS_H_
 
@@ -38,6 +38,38 @@ inline constexpr std::string_view kUndoneScript =
 inline constexpr std::string_view kCallScript = "return redis.call(unpack(ARGV))";
 inline constexpr std::string_view kProtectedCallScript = "return redis.pcall(unpack(ARGV))";
 
+// Like kCallScript, but in RESP3. The command must be a read with only one right reply.
+inline constexpr std::string_view kResp3Script = "redis.setresp(3) return redis.call(unpack(ARGV))";
+
+// A Lua script that runs KEYS, or a whole SCAN or HSCAN, which is given as ARGV without COUNT. It
+// returns the keys, or the fields as "field=value", in sorted order.
+inline constexpr std::string_view kScanScript = R"(
+    local step = ({SCAN = 1, HSCAN = 2})[ARGV[1]]
+    local found = step and {} or redis.call(unpack(ARGV))
+    table.insert(ARGV, 'COUNT')
+    table.insert(ARGV, 1 + math.floor((tonumber(redis.pcall('HLEN', KEYS[1])) or 0) / 3))
+    while step do
+      local cursor, page = unpack(redis.call(unpack(ARGV)))
+      for i = 1, #page, step do table.insert(found, table.concat(page, '=', i, i + step - 1)) end
+      if cursor == '0' then break end
+      ARGV[step + 1] = tostring(tonumber(cursor))
+    end
+    table.sort(found)
+    return found)";
+
+// A Lua script that returns 1 unless the random picks from a collection are always the same. ARGV
+// has the command that counts the elements, and then the command that picks one.
+inline constexpr std::string_view kPicksScript = R"(
+    if (tonumber(redis.pcall(ARGV[1], KEYS[1])) or 0) < 2 then return 1 end
+    local function pick() return cmsgpack.pack(redis.call(ARGV[2], KEYS[1], unpack(ARGV, 3))) end
+    for i = 1, 400 do if pick() ~= pick() then return 1 end end)";
+
+// A random script ends with one of these comments. The first marks a script for Interpret
+// (interpreter.h), and the second one that must fail and have no effect. Its error must contain
+// the text that follows the comment.
+inline constexpr std::string_view kInterpretedMark = " -- uses no keys";
+inline constexpr std::string_view kFailingMark = " -- must fail: ";
+
 // Lua scripts that pass ARGV[1] through a library and back, check some other results of that
 // library, and return ARGV[1].
 inline constexpr std::string_view kLibraryScripts[] = {
@@ -45,6 +77,8 @@ inline constexpr std::string_view kLibraryScripts[] = {
        local t = cjson.decode(cjson.encode({a = {#v, -1.5, true, cjson.null}, b = {c = v}}))
        assert(t.a[1] == #v and t.a[2] == -1.5 and t.a[3] == true and t.a[4] == cjson.null)
        assert(cjson.encode({1, 'a\n', {}}) == '[1,"a\\n",{}]' and not pcall(cjson.decode, '[1,'))
+       assert(cjson.encode_max_depth(1) == 1 and cjson.encode_max_depth(1000) == 1000)
+       assert(cjson.decode_max_depth() == 1000)
        return t.b.c)",
     R"(local function check(x, size)
          local bytes = cmsgpack.pack(x)

@@ -138,6 +138,11 @@ PatternRules BuiltInRules() {
       {"hset-and-fail-script", ScriptText<reference::kHsetAndFailScript>},
       {"undone-script", ScriptText<reference::kUndoneScript>},
       {"call-script", ScriptText<reference::kCallScript>},
+      {"resp3-script", ScriptText<reference::kResp3Script>},
+      {"picks-script", ScriptText<reference::kPicksScript>},
+      {"scan-script", ScriptText<reference::kScanScript>},
+      {"interpreted", ScriptText<reference::kInterpretedMark>},
+      {"failing", ScriptText<reference::kFailingMark>},
       {"pcall-script", ScriptText<reference::kProtectedCallScript>},
   };
   PatternRules rules;
