@@ -30,6 +30,8 @@ inline bool HasWrittenFirstKey(const model::Command& command, const model::Reply
     return std::ranges::count(names, command.spec->name) > 0;
   };
   if (is_one_of({"set", "setex", "psetex", "mset", "lset"})) return reply == model::Reply::Ok();
+  if (command.spec->name == "rename")
+    return reply == model::Reply::Ok() && command.Key(0) != command.Key(1);
   if (reply.kind == model::Reply::Kind::kBulk)
     return is_one_of({"getdel", "getset", "lpop", "rpop", "spop", "xadd"});
   if (reply.kind != model::Reply::Kind::kInteger) return false;

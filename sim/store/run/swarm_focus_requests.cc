@@ -92,9 +92,16 @@ void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
   scenario->workload = {.clients = 8,
                         .objects = 1,
                         .tagged_of_ten = 10,
-                        .mix = {{"incrby", 3}, {"decrby", 3}, {"del", 1u << random.Below(3)}},
+                        .mix = {{"incr", 3}, {"decr", 3}, {"del", 1u << random.Below(3)}},
                         .think = Milliseconds(10)};
   scenario->workload.use.transactions = {1, 3};
+  if (random.Below(3) == 0) return;
+  // Many keys come and go, so that the object cannot keep all their removals in its head.
+  scenario->thresholds["RemovalsInHead"] = 1;
+  scenario->workload.sizes.keys_per_tag = static_cast<uint32_t>(2 + random.Below(3));
+  scenario->workload.mix.insert(scenario->workload.mix.end(), {{"rename", 2}, {"copy", 1}});
+  scenario->workload.use.listings = {random.Below(2), 8};
+  scenario->workload.use.flushes = {1, 1};
 }
 
 // One client sends long transactions with all data commands. A command costs far less than a
