@@ -16,6 +16,9 @@ namespace paxosstore::sim {
 ORACLE_PROMISE(kBackgroundWorkEndsName, "background work ends",
                "Without clients, every member becomes complete, keeps to its memory limits, and "
                "removes its tombstones and damaged files.");
+ORACLE_PROMISE(kWaitersInOrderName, "waiters are served in order",
+               "An element goes at once to the request that has been blocked longest, at whichever "
+               "node, or soon to another one if that node fails.");
 ORACLE_PROMISE(kFailoverName, "failover is quick",
                "A node that stops costs the next request at most two round trips.");
 ORACLE_PROMISE(
@@ -50,6 +53,15 @@ void RunIdlePhase(World& world);
 // the settings. The last writes may still be in progress at the end.
 // REQUIRES: the idle phase has passed.
 void RunRepairPhase(World& world, StoreInjector& injector, const RepairSpec& spec);
+
+// Blocks random requests on one object at random nodes, and adds elements one by one, the last one
+// while a node fails. The run fails if a request is served late, out of turn or without a cause.
+// REQUIRES: the failover phase has passed, and the replicas have converged.
+void RunWaitersPhase(World& world, StoreInjector& injector);
+
+// Gives all links the fixed latency `one_way` and makes all syncs fast, until RestoreLatencies.
+void SetSteadyLatencies(World& world, StoreInjector& injector, Duration one_way);
+void RestoreLatencies(World& world, StoreInjector& injector);
 
 }  // namespace paxosstore::sim
 

@@ -37,20 +37,12 @@ class FailoverPhase {
   FailoverPhase(World& world, StoreInjector& injector) : world_(world), injector_(injector) {}
 
   void Run(int cases) {
-    SetLatencies({.latency = {one_way_, {}, {}, {}}, .loss = {}, .duplicate = {}, .reorder = {}},
-                 {kSteadySync, {}, {}, {}});
+    SetSteadyLatencies(world_, injector_, one_way_);
     for (int number = 0; number < cases; ++number) Check(DrawCase(number));
-    SetLatencies(world_.options().link, world_.options().disk.sync_latency);
+    RestoreLatencies(world_, injector_);
   }
 
  private:
-  void SetLatencies(const LinkOptions& links, const LatencyModel& sync) {
-    injector_.Inject({.at = world_.now(), .kind = faults::kLinks, .links = links});
-    DiskOptions disk = world_.options().disk;
-    disk.sync_latency = sync;
-    for (const NodeId node : world_.nodes()) world_.SetDisk(node, disk);
-  }
-
   FailoverCase DrawCase(int number) {
     FailoverCase drawn;
     drawn.key = "failover:" + std::to_string(random_.Below(100)) + ":" + std::to_string(number);
@@ -165,7 +157,25 @@ class FailoverPhase {
   const Duration one_way_ = random_.Between(kOneWayMin, kOneWayMax);
 };
 
+void SetLatencies(World& world, StoreInjector& injector, const LinkOptions& links,
+                  const LatencyModel& sync) {
+  injector.Inject({.at = world.now(), .kind = faults::kLinks, .links = links});
+  DiskOptions disk = world.options().disk;
+  disk.sync_latency = sync;
+  for (const NodeId node : world.nodes()) world.SetDisk(node, disk);
+}
+
 }  // namespace
+
+void SetSteadyLatencies(World& world, StoreInjector& injector, Duration one_way) {
+  SetLatencies(world, injector,
+               {.latency = {one_way, {}, {}, {}}, .loss = {}, .duplicate = {}, .reorder = {}},
+               {kSteadySync, {}, {}, {}});
+}
+
+void RestoreLatencies(World& world, StoreInjector& injector) {
+  SetLatencies(world, injector, world.options().link, world.options().disk.sync_latency);
+}
 
 bool SuitsFailoverPhase(const WorldOptions& options) {
   return options.nodes >= 3 && options.between_regions == Duration();

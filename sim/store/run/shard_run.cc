@@ -240,6 +240,10 @@ void ShardRun::EndPhases() {
   if (scenario_.failover && SuitsFailoverPhase(world_.options()) && can_run(kFailoverName)) {
     RunFailoverPhase(world_, injector_, scenario_.event_budget > 0 ? 1 : kFailoverCases);
     Converge();
+    if (scenario_.workload.use.long_waits.numerator > 0) {
+      RunWaitersPhase(world_, injector_);
+      Converge();
+    }
   }
 }
 
