@@ -9,6 +9,19 @@
 #include "core/base/status_macros.h"
 
 namespace paxosstore::sim {
+namespace {
+
+// Only the last change may exceed the limit, and only the last piece may be much smaller.
+bool HasRequestedSize(const StorageEngine::Changes& piece, size_t bytes_max) {
+  size_t bytes = 0;
+  for (const StorageEngine::Change& change : piece.changes) {
+    if (bytes > bytes_max) return false;
+    bytes += change.name.size() + (change.value.has_value() ? change.value->size() : 0);
+  }
+  return piece.finished || bytes >= bytes_max / 2;
+}
+
+}  // namespace
 
 CheckedEngine::CheckedEngine(StorageEngine* engine, EngineShadow* shadow,
                              const ShadowContext* context, Hooks hooks)
@@ -48,8 +61,14 @@ std::string CheckedEngine::ImportProgress(std::string_view object) const {
 
 absl::Status CheckedEngine::Apply(std::string_view object, EntryId entry,
                                   const ElementBatch& batch) {
-  CheckLabel(object);
+  const EntryId before = CheckLabel(object).applied;
   RETURN_IF_ERROR(engine_->Apply(object, entry, batch));
+  // A copy of an object that keeps changing ends only if its donor knows the latest changes.
+  const bool names_its_changes =
+      !batch.clear &&
+      std::ranges::count(batch.ops, ElementOp::Kind::kDeleteRange, &ElementOp::kind) == 0;
+  if (before != EntryId() && names_its_changes && engine_->ChangesKnownSince(object) >= entry)
+    Expected(object).Fail("the changes of entry " + ToString(entry) + " are forgotten at once");
   shadow_->Change(object, {entry, {}}, batch);
   if (hooks_.after_apply) hooks_.after_apply(object, batch);
   return absl::OkStatus();
@@ -96,6 +115,8 @@ absl::StatusOr<StorageEngine::Changes> CheckedEngine::ReadChanges(std::string_vi
   absl::StatusOr<Changes> piece = engine_->ReadChanges(object, since, after, bytes_max);
   if (piece.ok()) {
     CheckChanges(Expected(object), since, after, *piece);
+    if (!HasRequestedSize(*piece, bytes_max))
+      Expected(object).Fail("a piece does not have about " + std::to_string(bytes_max) + " bytes");
   } else if (since == EntryId() || since >= ChangesKnownSince(object)) {
     Expected(object).CheckError(piece.status());
   }
@@ -109,6 +130,8 @@ void CheckedEngine::CheckChanges(const ExpectedElements& expected, EntryId since
   };
   if (piece.version != Applied(expected.object)) return fail("has the wrong version");
   if (piece.changes.empty() && !piece.finished) return fail("is empty, but not the last one");
+  if (since != EntryId() && since == piece.version && !piece.changes.empty())
+    return fail("is not empty, although that is the last entry");
   std::string_view last = after;
   for (const Change& change : piece.changes) {
     if (change.name <= last) return fail("is out of order at " + QuoteBytes(change.name));

@@ -103,7 +103,7 @@ std::string QuoteBytes(std::string_view bytes) {
 }
 
 void ExpectedElements::Fail(const std::string& what) const {
-  context->fail(kEngineShadowName, object + ": " + what);
+  context->fail(kEngineShadowName, absl::CHexEscape(object) + ": " + what);
 }
 
 void ExpectedElements::CheckError(const absl::Status& error) const {

@@ -61,6 +61,9 @@ void ReadObject(const StorageEngine& engine, std::string_view object, RandomStre
   if (random.Below(2) == 0) since += random.Below(applied.value() - since + 1);
   std::vector<std::string> names;
   ReadSomeChanges(engine, object, EntryId(since), random, &names);
+  // The engine must refuse an entry whose changes it has forgotten.
+  if (random.Below(4) == 0)
+    ReadSomeChanges(engine, object, EntryId(random.Below(since)), random, &names);
   if (random.Below(2) == 0) ReadSomeChanges(engine, object, EntryId(), random, &names);
   std::string value;
   if (!names.empty()) engine.Get(object, names[random.Below(names.size())], &value).IgnoreError();
