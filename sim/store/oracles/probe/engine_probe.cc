@@ -5,7 +5,6 @@
 #include <paxsim/sim_executor.h>
 
 #include <algorithm>
-#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -13,20 +12,15 @@
 
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
+#include "sim/store/oracles/probe/probed_engines.h"
 #include "sim/store/oracles/shadow/checked_engine.h"
 #include "sim/store/oracles/shadow/engine_reader.h"
-#include "storage/bitcask/bitcask_engine.h"
-#include "storage/engines/engine_set.h"
-#include "storage/lsm/lsm_engine.h"
-#include "storage/main_delta/main_delta_engine.h"
 
 namespace paxosstore::sim {
 namespace {
 
 // A probe reads at most this many objects.
 constexpr size_t kProbedObjectsMax = 4;
-// Engines that run more events than this without any request are assumed to loop forever.
-constexpr uint64_t kEventsUntilRestMax = 1'000'000;
 
 // The three engines on an image, with an event queue of their own.
 class ImageEngines {
@@ -37,32 +31,21 @@ class ImageEngines {
         disk_(std::move(image), &executor_) {}
 
   absl::Status Open(const storage::EngineOptions& options) {
-    ASSIGN_OR_RETURN(auto bitcask,
-                     storage::BitcaskEngine::Open(&disk_, &executor_, options.bitcask, {}));
-    ASSIGN_OR_RETURN(auto lsm, storage::LsmEngine::Open(&disk_, &executor_, options.lsm, {}));
-    ASSIGN_OR_RETURN(auto main_delta,
-                     storage::MainDeltaEngine::Open(&disk_, &executor_, options.main_delta, {}));
-    start_ = [a = bitcask.get(), b = lsm.get(), c = main_delta.get()] {
-      const auto start = [](auto* engine) {
-        engine->Start();
-        engine->SetShortOfRoom(true);
-      };
-      start(a);
-      start(b);
-      start(c);
-    };
-    set_ = std::make_unique<storage::EngineSet>(
-        storage::EngineSet::Engines{std::move(bitcask), std::move(lsm), std::move(main_delta)},
-        options.rules, options.otherwise);
+    ASSIGN_OR_RETURN(set_, OpenEngines(&disk_, &executor_, options));
     return absl::OkStatus();
   }
 
   // REQUIRES, for all functions below: Open has succeeded.
   storage::EngineSet* engine() { return set_.get(); }
-  void StartShortOfRoom() { start_(); }
+  void StartShortOfRoom() {
+    ForEachEngine(*set_, [](auto& engine) {
+      engine.Start();
+      engine.SetShortOfRoom(true);
+    });
+  }
   // Runs the engines' background work to its end. Returns false if it does not end.
-  bool RunUntilRest() {
-    for (uint64_t events = 0; events < kEventsUntilRestMax; ++events) {
+  bool RunUntilIdle() {
+    for (uint64_t events = 0; events < kEventsUntilIdleMax; ++events) {
       if (!queue_.RunOne()) return true;
     }
     return false;
@@ -85,7 +68,6 @@ class ImageEngines {
   SimExecutor executor_;
   ImageDisk disk_;
   std::unique_ptr<storage::EngineSet> set_;
-  std::function<void()> start_;
 };
 
 }  // namespace
@@ -115,7 +97,7 @@ void ProbeEngineSpace(DiskImage image, const storage::EngineOptions& options, En
     record_bytes += 128 + 4 * object.size();
   }
   engines.engine()->Flush([](const absl::Status& status) { CHECK(status.ok()); });
-  if (!engines.RunUntilRest()) {
+  if (!engines.RunUntilIdle()) {
     return context.fail(kSpaceGivenBackName,
                         "engines without objects do not finish their background work");
   }

@@ -15,10 +15,6 @@ using DamageKind = ImageDamage::Kind;
 
 bool IsSlotFile(std::string_view name) { return storage::ParseSlotName(name).has_value(); }
 
-bool IsEngineFile(std::string_view name) {
-  return name.starts_with("bitcask-") || name.starts_with("lsm-") || name.starts_with("md-");
-}
-
 bool IsLogFile(std::string_view name) {
   return IsSlotFile(name) || name.starts_with("hint-") || name == "memory";
 }
@@ -99,6 +95,10 @@ bool DamageWholeFile(const ImageDamage& damage, const DamageSources& sources, Di
 }
 
 }  // namespace
+
+bool IsEngineFile(std::string_view name) {
+  return name.starts_with("bitcask-") || name.starts_with("lsm-") || name.starts_with("md-");
+}
 
 std::string ToString(const ImageDamage& damage) {
   constexpr const char* kWords[] = {

@@ -33,6 +33,9 @@ struct ImageDamage {
   uint64_t offset = 0;
 };
 
+// Returns whether the file belongs to a storage engine.
+bool IsEngineFile(std::string_view name);
+
 // Returns a description such as "a flipped bit in log-000002 at offset 17".
 std::string ToString(const ImageDamage& damage);
 

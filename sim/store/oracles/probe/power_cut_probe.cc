@@ -6,8 +6,10 @@
 #include "core/paxoslog/default_object.h"
 #include "sim/store/oracles/probe/aside.h"
 #include "sim/store/oracles/probe/damage_probe.h"
+#include "sim/store/oracles/probe/engine_limits.h"
 #include "sim/store/oracles/probe/engine_probe.h"
 #include "sim/store/oracles/probe/image_recovery.h"
+#include "sim/store/oracles/probe/load_probe.h"
 #include "sim/store/oracles/probe/log_probe.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
 
@@ -112,6 +114,11 @@ void PowerCutProbe::Finish() {
   world_->tally(kSpaceGivenBackName).Judged();
   ProbeEngineSpace(ImageOfPlatters(host.disk().directory().durable()), world_->options().engines,
                    host.shadow()->engine(), {fail, [] { return false; }});
+  if (host.shadow()->falsified()) return;
+  world_->tally(kEngineLimitsName).Judged();
+  world_->tally(kEngineReportsName).Judged();
+  ProbeEnginesUnderLoad(host.disk().directory().durable(), world_->options().engines,
+                        host.shadow()->engine(), {fail, [] { return false; }}, random.Next());
 }
 
 void PowerCutProbe::Probe(const Machine& machine, RandomStream& random) {

@@ -1,0 +1,22 @@
+// Compares the files and the statistics of an engine with its options and its README, once it has
+// finished its background work. An engine that never merges, or leaks files, still answers every
+// read correctly, so no other oracle notices it.
+#ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_LIMITS_H_
+#define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_LIMITS_H_
+
+#include "sim/store/oracles/probe/engine_host.h"
+
+namespace paxosstore::sim {
+
+ORACLE_PROMISE(kEngineLimitsName, "an engine keeps its limits",
+               "When a storage engine has finished its background work, its files, its garbage and "
+               "its memory are within the limits of its options, and its statistics are true.");
+
+// REQUIRES: the engine of this kind is idle, has no damaged table, and has flushed a batch since
+// its last snapshot ended. No call other than a read has failed since its start, except for lack of
+// space.
+void CheckEngineLimits(EngineHost& host, storage::EngineKind kind, bool was_full);
+
+}  // namespace paxosstore::sim
+
+#endif  // PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_LIMITS_H_
