@@ -47,7 +47,7 @@ absl::Status MakeDataPrivate(FileSystem& files, const std::string& data_dir) {
   bool is_shared = false;
   for (const std::string& name : names) {
     if (name.starts_with("shard-") || name.starts_with(kIdentityFile) ||
-        name.starts_with(kStartedFile)) {
+        name.starts_with(kStartedFile) || name.starts_with(kDeclaresFile)) {
       status.Update(MakeTreePrivate(files, data_dir + "/" + name));
     } else if (name != "lost+found") {
       is_shared = true;

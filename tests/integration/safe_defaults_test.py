@@ -119,6 +119,7 @@ class SafeDefaults(unittest.TestCase):
 
         run_node()
         self.assert_private(data, *data.rglob("*"))
+        (data / "SINGLE_OBJECTS").touch()  # A node with declarations has this file too.
         run("chmod", "-R", "a+rX", data)
         run_node()
         self.assert_private(data, *data.rglob("*"))
