@@ -8,6 +8,7 @@
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/gap_bounds.h"
 #include "sim/store/oracles/right_to_stall.h"
+#include "sim/store/oracles/same_message.h"
 #include "sim/store/shards/counters.h"
 #include "sim/store/shards/data_formats.h"
 #include "sim/store/shards/wire_size.h"
@@ -85,7 +86,7 @@ Frame World::CarryByWire(const Frame& frame, FrameNumber number, bool corrupt) {
   }
   absl::StatusOr<std::shared_ptr<const Message>> decoded = bytes_.Decode(bytes);
   judge_.tally(kWireName).Judged();
-  if (decoded.ok() == corrupt) {
+  if (decoded.ok() == corrupt || (decoded.ok() && !SameMessage(message, **decoded))) {
     judge_.Fail(kWireName, corrupt
                                ? "a flipped bit was not noticed: " + ToString(message)
                                : "a message is not decoded as it was sent: " + ToString(message) +

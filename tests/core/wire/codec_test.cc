@@ -14,6 +14,7 @@
 #include "core/wire/message_bytes.h"
 #include "core/wire/wire.pb.h"
 #include "rapidcheck/gtest.h"
+#include "sim/store/oracles/same_message.h"
 #include "tests/core/wire/message_samples.h"
 
 namespace paxosstore {
@@ -70,7 +71,8 @@ TEST(CodecTest, EveryKindOfMessageSurvivesTheTripInOneFrame) {
   ASSERT_TRUE(reader.Decode(payloads[0], &packet).ok());
   EXPECT_FALSE(packet.hello.has_value());
   ASSERT_EQ(packet.messages.size(), sent.size());
-  for (size_t i = 0; i < sent.size(); ++i) EXPECT_TRUE(Same(*packet.messages[i], sent[i])) << i;
+  for (size_t i = 0; i < sent.size(); ++i)
+    EXPECT_TRUE(sim::SameMessage(*packet.messages[i], sent[i])) << i;
 }
 
 // The writer and the reader reuse their scratch objects: nothing of one message may show in the
@@ -87,7 +89,7 @@ TEST(CodecTest, ReusedBuffersLeakNothingIntoTheNextMessage) {
         DecodedPacket packet;
         ASSERT_TRUE(reader.Decode(Payloads(Frames(writer)).at(0), &packet).ok());
         ASSERT_EQ(packet.messages.size(), 1u);
-        EXPECT_TRUE(Same(*packet.messages[0], all[i])) << a << " then " << b;
+        EXPECT_TRUE(sim::SameMessage(*packet.messages[0], all[i])) << a << " then " << b;
       }
     }
   }
@@ -412,7 +414,7 @@ TEST(KeptMessages, EveryVersionThatIsSpokenIsUnderstood) {
       MessageBytes coder;
       const auto message = coder.Decode(std::string(absl::HexStringToBytes(kept[i])));
       ASSERT_TRUE(message.ok()) << PathOfKept(version) << ":" << i + 1 << ": " << message.status();
-      EXPECT_TRUE(Same(**message, all[i])) << PathOfKept(version) << ":" << i + 1;
+      EXPECT_TRUE(sim::SameMessage(**message, all[i])) << PathOfKept(version) << ":" << i + 1;
     }
   }
 }

@@ -1,13 +1,9 @@
 #include "tests/core/wire/message_samples.h"
 
-#include <algorithm>
 #include <optional>
-#include <tuple>
 #include <utility>
 #include <variant>
 
-#include "absl/strings/str_cat.h"
-#include "absl/strings/str_join.h"
 #include "core/model/command_table.h"
 #include "core/paxos/group.h"
 
@@ -48,126 +44,6 @@ ElementsReply SomePiece() {
   reply.changes = {{"b", ""}, {"c", std::nullopt}, {"d", std::string("\0x", 2)}};
   reply.finished = true;
   return reply;
-}
-
-bool Same(const SentChosen& a, const SentChosen& b) {
-  return a.entry == b.entry && a.ballot == b.ballot && SameValue(a.value, b.value) &&
-         (a.value == nullptr ||
-          (a.value->payload == b.value->payload && a.value->window == b.value->window &&
-           a.value->live_keys == b.value->live_keys));
-}
-bool Same(const std::optional<SentChosen>& a, const std::optional<SentChosen>& b) {
-  return a.has_value() == b.has_value() && (!a.has_value() || Same(*a, *b));
-}
-bool Same(const PaxosMessage& a, const PaxosMessage& b) {
-  return a.object == b.object && a.entry == b.entry && a.state == b.state && a.view == b.view &&
-         a.accept_request == b.accept_request && Same(a.chosen, b.chosen) && a.claim == b.claim;
-}
-bool Same(const ReadQuery& a, const ReadQuery& b) {
-  return a.object == b.object && a.round == b.round && a.chosen == b.chosen && a.holds == b.holds;
-}
-bool Same(const ReadReply& a, const ReadReply& b) {
-  return a.object == b.object && a.round == b.round && a.chosen == b.chosen &&
-         a.pending == b.pending && Same(a.newer, b.newer) && a.recovering == b.recovering &&
-         a.writing == b.writing;
-}
-bool Same(const std::vector<ReadQuery>& a, const std::vector<ReadQuery>& b) {
-  return std::ranges::equal(a, b, [](const auto& x, const auto& y) { return Same(x, y); });
-}
-bool Same(const ReadBundle& a, const ReadBundle& b) { return Same(a.queries, b.queries); }
-bool Same(const UnchangedBundle& a, const UnchangedBundle& b) { return Same(a.queries, b.queries); }
-bool Same(const RowMessage& a, const RowMessage& b) {
-  const auto bits = [](const Bitmap& m) { return std::tuple(m.kind, m.number, m.items); };
-  const auto items = [](const Bundle& m) { return std::tuple(m.number, m.ballot, *m.items); };
-  return std::ranges::equal(a.bitmaps, b.bitmaps, {}, bits, bits) &&
-         a.bundle.has_value() == b.bundle.has_value() &&
-         (!a.bundle.has_value() || items(*a.bundle) == items(*b.bundle));
-}
-bool Same(const VersionDigest& a, const VersionDigest& b) {
-  auto same_item = [](const auto& x, const auto& y) {
-    return x.object == y.object && x.chosen == y.chosen;
-  };
-  return a.round == b.round && a.checksums == b.checksums && a.after == b.after &&
-         a.upto == b.upto &&
-         std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), same_item);
-}
-bool Same(const VersionDigestReply& a, const VersionDigestReply& b) {
-  return a.round == b.round && a.differ == b.differ && a.upto == b.upto;
-}
-bool Same(const ListQuery& a, const ListQuery& b) {
-  return a.round == b.round && a.after == b.after && a.limit == b.limit &&
-         a.with_keys == b.with_keys && a.from_place == b.from_place;
-}
-bool Same(const ListReply& a, const ListReply& b) {
-  return a.round == b.round && a.objects == b.objects && a.finished == b.finished &&
-         a.upto == b.upto && a.live_keys == b.live_keys && a.keys_by_group == b.keys_by_group &&
-         a.next_place == b.next_place;
-}
-bool Same(const ElementsQuery& a, const ElementsQuery& b) {
-  return a.object == b.object && a.round == b.round && a.chosen == b.chosen && a.since == b.since &&
-         a.at_least == b.at_least && a.after == b.after;
-}
-bool Same(const ElementsReply& a, const ElementsReply& b) {
-  auto same_entry = [](const auto& x, const auto& y) {
-    return x.entry == y.entry && SameValue(x.value, y.value) &&
-           x.value->elements == y.value->elements && x.value->effects == y.value->effects;
-  };
-  return a.object == b.object && a.round == b.round && a.since == b.since &&
-         Same(a.newer, b.newer) && a.version == b.version && a.after == b.after &&
-         a.image == b.image && a.finished == b.finished && a.changes == b.changes &&
-         std::equal(a.entries.begin(), a.entries.end(), b.entries.begin(), b.entries.end(),
-                    same_entry);
-}
-bool Same(const RejoinQuery& a, const RejoinQuery& b) {
-  return a.round == b.round && a.generation == b.generation && a.known == b.known &&
-         a.known_upto == b.known_upto && a.process == b.process;
-}
-bool Same(const RejoinReply& a, const RejoinReply& b) {
-  return a.round == b.round && a.known == b.known && a.own == b.own && a.outdated == b.outdated &&
-         a.others == b.others && a.refused == b.refused && a.process == b.process &&
-         a.known_upto == b.known_upto && a.data_format == b.data_format;
-}
-bool Same(const CompareQuery& a, const CompareQuery& b) {
-  return a.object == b.object && a.round == b.round && a.entry == b.entry && a.after == b.after &&
-         a.upto == b.upto;
-}
-bool Same(const Heartbeat& a, const Heartbeat& b) {
-  return a.log_upto == b.log_upto && a.known == b.known && a.known_upto == b.known_upto &&
-         a.hears == b.hears && a.votes == b.votes && a.has_room == b.has_room &&
-         a.shown == b.shown && a.echo == b.echo && a.first == b.first && a.repair == b.repair;
-}
-
-bool Same(const CompareReply& a, const CompareReply& b) {
-  return a.round == b.round && a.digest == b.digest;
-}
-std::string All(const Request& request) {
-  const RequestId& id = request.id;
-  std::string all = absl::StrCat(request.object, " ", request.waiter, " ", id.client.value(), " ",
-                                 id.sequence, " ", id.since.value(), " ", id.first, " ", id.token,
-                                 " ", request.forward_id, " ", request.restores);
-  for (const model::Command& command : request.commands) {
-    absl::StrAppend(&all, "|", std::string(command.spec->name), " ",
-                    absl::StrJoin(command.args, " "));
-  }
-  for (const auto& [key, content, version] : request.unchanged) {
-    absl::StrAppend(&all, "|", key, " ", content, " ", version.value());
-  }
-  return all;
-}
-bool Same(const ForwardQuery& a, const ForwardQuery& b) {
-  return a.round == b.round && All(a.request) == All(b.request) && a.newer_than == b.newer_than &&
-         a.fetch == b.fetch && a.ticket == b.ticket;
-}
-bool Same(const WaiterNotice& a, const WaiterNotice& b) { return a == b; }
-bool Same(const MembersNotice& a, const MembersNotice& b) {
-  return a.configuration == b.configuration && a.taken_over == b.taken_over;
-}
-bool Same(const ForwardReply& a, const ForwardReply& b) {
-  const auto all = [](const Result& r) {
-    return std::tuple(r.outcome, r.replies, r.version, r.reason, r.for_good, r.token);
-  };
-  return a.round == b.round && all(a.result) == all(b.result) && a.at_work == b.at_work &&
-         a.piece == b.piece && a.ticket == b.ticket;
 }
 
 }  // namespace
@@ -306,16 +182,6 @@ Bundle SomeAccepts() {
   AppendAcceptItem("k", EntryId(5), {3, NodeId(2)}, value, *items);
   AppendAcceptItem("l", EntryId(1), Ballot(), value, *items);
   return {9, FastBallot(NodeId(2)), items};
-}
-
-bool Same(const Message& a, const Message& b) {
-  return a.generation == b.generation && a.configuration == b.configuration &&
-         a.excluded == b.excluded && a.body.index() == b.body.index() &&
-         std::visit(
-             [&b](const auto& body) {
-               return Same(body, std::get<std::decay_t<decltype(body)>>(b.body));
-             },
-             a.body);
 }
 
 }  // namespace paxosstore

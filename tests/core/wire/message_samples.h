@@ -1,4 +1,4 @@
-// Messages of every kind, and whether two are equal.
+// Messages of every kind.
 #ifndef PAXOSSTORE_TESTS_CORE_WIRE_MESSAGE_SAMPLES_H_
 #define PAXOSSTORE_TESTS_CORE_WIRE_MESSAGE_SAMPLES_H_
 
@@ -16,7 +16,6 @@ std::vector<Message> AllKinds();
 // These return a bundle with items for the objects "k" and "l".
 Bundle SomeReads();
 Bundle SomeAccepts();
-bool Same(const Message& a, const Message& b);
 
 }  // namespace paxosstore
 
