@@ -13,6 +13,7 @@
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/procedures.h"
+#include "sim/store/nodes/operator/scrapes.h"
 #include "sim/store/oracles/convergence.h"
 #include "sim/store/oracles/fault_free.h"
 #include "sim/store/run/background_times.h"
@@ -281,6 +282,9 @@ void NodeRun::AddPhases() {
   cluster_.Then([this] {
     clients_->ReadAllKeys();
     AwaitClients();
+    desk_.Begin("the audit of the metrics", /*exclusive=*/true, [this] {
+      if (desk_.Draw("operator's audit of the metrics").Below(4) == 3) AuditMetrics(desk_);
+    });
     procedures_.RunFinal();
     AwaitProcedures();
     clients_->FlushAll();

@@ -6,6 +6,7 @@
 
 #include "absl/strings/match.h"
 #include "sim/store/nodes/operator/node_requests.h"
+#include "sim/store/nodes/operator/scrapes.h"
 #include "sim/store/oracles/promise.h"
 
 namespace paxosstore::sim {
@@ -76,7 +77,7 @@ void RequireNotReady(OperatorDesk& desk, NodeId node) {
   NodeCluster& cluster = desk.cluster();
   for (const Instant start = cluster.now();; desk.Sleep(Milliseconds(250))) {
     const bool is_last = desk.HealedFor(kReadinessFollowsWithin, start);
-    if (!ProbeReadiness(desk, node)) return;
+    if (!ProbeReadiness(desk, node)) return RequireOutageInMetrics(desk, node);
     if (is_last)
       return cluster.judge().Fail(
           kReadinessIsTrueName,
