@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "core/base/check.h"
@@ -229,6 +230,16 @@ class SimSequentialFile : public SequentialFile {
   uint64_t offset_ = 0;  // where the next Read begins
 };
 
+constexpr char kPublicPathsFile[] = "permissions/public";
+
+// Returns a line break, followed by one line for each path that all users can read.
+std::string PublicPaths(const DiskModel& disk) {
+  std::string lines;
+  if (const auto file = disk.directory().Find(kPublicPathsFile))
+    file->Read(0, file->size(), &lines);
+  return "\n" + lines;
+}
+
 }  // namespace
 
 std::string FolderNameOf(std::string_view path) {
@@ -289,9 +300,19 @@ absl::StatusOr<FileInfo> SimFileSystem::Stat(const std::string& path) {
   RETURN_IF_ERROR(disk_->BeginCall(IoCall::kStat, path));
   ASSIGN_OR_RETURN(const Entry entry, Resolve(path, "stat"));
   if (!entry.exists) return kNoSuchFile.At(path, "stat");
-  return FileInfo{.is_directory = entry.is_folder,
-                  .size = entry.is_folder ? 0 : model_->directory().Find(entry.name)->size(),
-                  .is_private = true};
+  return FileInfo{
+      .is_directory = entry.is_folder,
+      .size = entry.is_folder ? 0 : model_->directory().Find(entry.name)->size(),
+      .is_private = !absl::StrContains(PublicPaths(*model_), "\n" + Canonical(path) + "\n")};
+}
+
+absl::Status SimFileSystem::MakePrivate(const std::string& path) {
+  ASSIGN_OR_RETURN(const FileInfo info, Stat(path));
+  if (info.is_private) return absl::OkStatus();
+  std::string paths = PublicPaths(*model_);
+  const std::string line = "\n" + Canonical(path);
+  model_->Install(kPublicPathsFile, paths.erase(paths.find(line + "\n"), line.size()).substr(1));
+  return absl::OkStatus();
 }
 
 absl::StatusOr<std::vector<std::string>> SimFileSystem::List(const std::string& path) {

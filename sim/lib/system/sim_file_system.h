@@ -1,6 +1,6 @@
 // The FileSystem of one simulated process, on the disk of its machine.
 //
-// There are no links and no permissions, so every file is private. The working directory is "/". A
+// There are no links, and README.md says which files are private. The working directory is "/". A
 // sync blocks the calling thread for as long as the disk takes. In a callback of an event loop it
 // takes no time.
 #ifndef PAXOSSTORE_SIM_LIB_SYSTEM_SIM_FILE_SYSTEM_H_
@@ -32,7 +32,7 @@ class SimFileSystem : public FileSystem {
   absl::StatusOr<FileInfo> Stat(const std::string& path) override;
   absl::StatusOr<std::vector<std::string>> List(const std::string& path) override;
   absl::Status MakeDirectory(const std::string& path) override;
-  absl::Status MakePrivate(const std::string& path) override { return Stat(path).status(); }
+  absl::Status MakePrivate(const std::string& path) override;
   absl::Status Rename(const std::string& from, const std::string& to) override;
   absl::Status Remove(const std::string& path) override;
   absl::Status SyncDirectory(const std::string& path) override;

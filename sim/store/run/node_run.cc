@@ -9,6 +9,7 @@
 #include "core/replica/context/shard_options.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/library.h"
+#include "sim/store/nodes/mistakes/spare_node.h"
 #include "sim/store/nodes/node_cluster.h"
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
@@ -267,6 +268,7 @@ void NodeRun::ExpectAnswers() {
 }
 
 void NodeRun::Stop() {
+  desk_.Begin("the spare node", /*exclusive=*/false, [this] { TrySpareNode(desk_); });
   clients_->Stop();
   AwaitClients();
   if (HasSlowRepair(scenario_.world)) {

@@ -1,0 +1,344 @@
+#include "sim/store/nodes/mistakes/strangers.h"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/escaping.h"
+#include "absl/strings/match.h"
+#include "absl/strings/str_cat.h"
+#include "core/base/codec.h"
+#include "core/base/crc32c.h"
+#include "core/wire/codec.h"
+#include "sim/store/oracles/promise.h"
+#include "storage/log/file_format.h"
+
+namespace paxosstore::sim {
+namespace {
+
+ORACLE_PROMISE(kPortsFollowName, "ports follow their protocols",
+               "A node admits a peer exactly if its handshake is right, answers HTTP as "
+               "documented, and closes malformed, silent and surplus connections.");
+
+// This time is shorter than each time-out after which a node closes a connection anyway.
+constexpr Duration kReactsWithin = Seconds(1);
+
+// A TCP connection with blocking calls.
+class RawConnection {
+ public:
+  RawConnection(EventLoop* loop, const Endpoint& to) : loop_(*loop) {
+    connecting_ =
+        loop_.streams().Connect(to, [this](absl::StatusOr<std::unique_ptr<Stream>> stream) {
+          is_closed = !stream.ok();
+          loop_.Stop();
+          if (is_closed) return;
+          stream_ = *std::move(stream);
+          Read();
+        });
+  }
+
+  void Send(std::string_view bytes) {
+    Await([this] { return stream_ != nullptr; });
+    while (stream_ != nullptr && !is_closed && !is_blocked_) {
+      bytes.remove_prefix(stream_->TryWrite(bytes).value_or(bytes.size()));
+      if (bytes.empty()) return;
+      is_blocked_ = true;
+      stream_->WaitWritable([this](absl::Status) {
+        is_blocked_ = false;
+        loop_.Stop();
+      });
+      Await([this] { return !is_blocked_; });
+    }
+  }
+
+  // Blocks until `condition` holds, the connection has ended or the time is up. Returns
+  // `condition`.
+  bool Await(absl::FunctionRef<bool()> condition, Duration timeout = kReactsWithin) {
+    bool is_late = false;
+    const TimerId timer = loop_.After(timeout, [&] {
+      is_late = true;
+      loop_.Stop();
+    });
+    while (!condition() && !is_closed && !is_late) loop_.Run();
+    loop_.Cancel(timer);
+    return condition();
+  }
+  bool AwaitEnd(Duration timeout = kReactsWithin) {
+    return Await([this] { return is_closed; }, timeout);
+  }
+
+  std::string received;
+  bool is_closed = false;
+
+ private:
+  void Read() {
+    stream_->Read(buffer_, [this](absl::StatusOr<size_t> size) {
+      received.append(buffer_.data(), size.value_or(0));
+      is_closed = size.value_or(0) == 0;
+      if (!is_closed) Read();
+      loop_.Stop();
+    });
+  }
+
+  EventLoop& loop_;
+  std::vector<char> buffer_ = std::vector<char>(4096);
+  bool is_blocked_ = false;
+  std::unique_ptr<Pending> connecting_;
+  std::unique_ptr<Stream> stream_;
+};
+
+// This function and the next compute what all versions of the store must agree on.
+uint64_t ClusterOfSetup(const NodeSetup& setup) {
+  std::string bytes;
+  PutBytes(bytes, setup.members.size() > 5 ? "spare\n1" : "spare");
+  PutVarint(bytes, setup.shards);
+  for (const uint32_t member : setup.members) PutVarint(bytes, member);
+  uint64_t hash = 0xcbf29ce484222325;
+  for (const char byte : bytes) hash = (hash ^ static_cast<uint8_t>(byte)) * 0x100000001b3;
+  return hash;
+}
+
+// REQUIRES: `key` has 32 bytes.
+std::string ProofOfKey(const std::string& key, const std::string& role, const Hello& dialler,
+                       const Hello& listener) {
+  std::string text, proof(crypto_auth_hmacsha256_BYTES, '\0');
+  PutBytes(text, "paxosstore " + role);
+  for (const Hello& hello : {dialler, listener}) {
+    for (const uint64_t number : {hello.cluster, uint64_t{hello.node.value()},
+                                  uint64_t{hello.shard.value()}, hello.process})
+      PutVarint(text, number);
+    PutBytes(text, hello.place.host);
+    for (const uint32_t port : {hello.place.peer_port, hello.place.resp_port})
+      PutVarint(text, port);
+    PutBytes(text, hello.challenge);
+  }
+  crypto_auth_hmacsha256(reinterpret_cast<uint8_t*>(proof.data()),
+                         reinterpret_cast<const uint8_t*>(text.data()), text.size(),
+                         reinterpret_cast<const uint8_t*>(key.data()));
+  return proof;
+}
+
+std::string FrameOfHello(const Hello& hello) {
+  std::string frame;
+  FrameWriter writer;
+  writer.AddHello(hello);
+  writer.Take(&frame);
+  return frame;
+}
+
+// Sends `frame`, and returns the Hello in the next frame of the node, if there is one.
+std::optional<Hello> ExchangeHellos(RawConnection& link, const std::string& frame) {
+  link.received.clear();
+  link.Send(frame);
+  const auto length = [&] { return Decoder(std::string_view(link.received).substr(8)).Fixed32(); };
+  const auto is_whole = [&] {
+    return link.received.size() >= kFrameHeaderBytes &&
+           link.received.size() >= kFrameHeaderBytes + length();
+  };
+  DecodedPacket packet;
+  if (!link.Await(is_whole) ||
+      !PacketReader().Decode(link.received.substr(kFrameHeaderBytes, length()), &packet).ok())
+    return std::nullopt;
+  return packet.hello;
+}
+
+// Returns the first frame of a handshake with one random flaw.
+std::string DrawWrongHello(Hello hello, RandomStream& random) {
+  std::string frame = FrameOfHello(hello);
+  // These changes of the header keep its checksum right.
+  const auto with_byte = [&](size_t at, int value) {
+    frame[at] = static_cast<char>(value);
+    StoreFixed32(Crc32c(std::string_view(frame).substr(0, 16)), &frame[16]);
+    return frame;
+  };
+  const auto with_payload = [&](const std::string& payload) {
+    SealFrame(frame.replace(kFrameHeaderBytes, frame.npos, payload), 0, kHelloProtocolVersion);
+    return frame;
+  };
+  const std::function<void()> of_hello[] = {[&] { ++hello.cluster; },
+                                            [&] { hello.node = NodeId(0); },
+                                            [&] { hello.node = NodeId(1); },
+                                            [&] { hello.shard = ShardId(9); },
+                                            [&] { hello.speaks_upto = kOldestProtocolVersion - 1; },
+                                            [&] { hello.reads_upto = kOldestPeerDataFormat - 1; },
+                                            [&] { hello.refusal = "\a"; }};
+  const std::function<std::string()> of_frame[] = {
+      [&] { return with_byte(0, 'Q'); },
+      [&] { return with_byte(4, kHelloProtocolVersion - 1); },
+      [&] { return with_byte(4, kProtocolVersion + 1); },
+      [&] { return with_byte(6, 1); },
+      [&] { return with_byte(11, 16); },
+      [&] { return with_byte(12, ~frame[12]); },
+      [&] { return with_byte(10, 1) + std::string(17 << 10, 'x'); },
+      [&] { return with_payload(""); },
+      [&] { return with_payload(frame.substr(kFrameHeaderBytes) + "\xff"); }};
+  if (random.Below(2) == 0) return of_frame[random.Below(std::size(of_frame))]();
+  of_hello[random.Below(std::size(of_hello))]();
+  return FrameOfHello(hello);
+}
+
+// Each function of this struct makes one visit, and returns what the node has done wrong or an
+// empty string.
+struct Strangers {
+  std::string ShakeHands(RandomStream random) {
+    const auto shard = static_cast<uint32_t>(random.Below(setup.shards));
+    RawConnection link(loop.get(), {address, static_cast<uint16_t>(kPeerPort + shard)});
+    Hello mine{ClusterOfSetup(setup), NodeId(900), ShardId(shard), Incarnation(1), "", 77};
+    mine.place = {"127.0.0.1", 100 + shard, 99};
+    mine.reads_upto = storage::kDataFormat;
+    if (random.Below(2) == 1) mine.speaks_upto = kOldestProtocolVersion;
+    if (random.Below(4) != 0) mine.challenge = "a challenge";
+    const bool is_wrong = random.Below(2) == 1;
+    const std::string frame = is_wrong ? DrawWrongHello(mine, random) : FrameOfHello(mine);
+    const std::string step = absl::CHexEscape(frame.substr(0, 100));
+    const std::optional<Hello> its = ExchangeHellos(link, frame);
+    const bool needs_proof = !mine.challenge.empty() && !setup.keys.empty();
+    if (is_wrong || setup.members.size() == 1 || setup.peer_tls == "required" ||
+        (!needs_proof && !setup.accepts_unproven)) {
+      // Unread input resets the connection, which may discard the refusal.
+      const bool refuses = its.has_value() ? !its->refusal.empty() : frame.size() > 1000;
+      return refuses && link.AwaitEnd() ? "" : "it does not refuse the hello " + step;
+    }
+    if (!its.has_value() || !its->refusal.empty()) return "it does not accept the hello " + step;
+    if (its->place != Place{"127.0.0.1", kPeerPort + shard, kClientPort} || its->process == 0 ||
+        its->speaks_upto != kProtocolVersion || its->bootstrap.number == 0)
+      return "its hello describes it wrongly";
+    if (!needs_proof) return "";
+    if (!challenges.insert(its->challenge).second) return "it repeats a challenge";
+    const std::string& key = setup.keys[random.Below(setup.keys.size())];
+    const std::string right = ProofOfKey(key, "dialler", mine, *its),
+                      expected = ProofOfKey(key, "listener", mine, *its);
+    for (const std::string& proof : {right + "x", right.substr(0, 8), expected, right}) {
+      if (random.Below(2) == 0) mine.proofs.push_back(proof);
+    }
+    const std::optional<Hello> last = ExchangeHellos(link, FrameOfHello(mine));
+    if (!last.has_value()) return "it does not answer a proof";
+    if (std::ranges::count(mine.proofs, right) > 0)
+      return std::ranges::count(last->proofs, expected) > 0 ? "" : "it does not prove its key";
+    return last->proofs.empty() && link.AwaitEnd() ? "" : "it accepts a wrong proof";
+  }
+
+  std::string AskHttp(RandomStream random) {
+    const auto pick = [&](std::initializer_list<const char*> words) -> std::string {
+      return words.begin()[random.Below(words.size())];
+    };
+    const std::string method = pick({"GET", "GET", "HEAD", "POST"});
+    const std::string path = pick({"/healthz", "/healthz?a=b", "/readyz", "/metrics", "/health"});
+    const std::string version = pick({"HTTP/1.1", "HTTP/1.1", "HTTP/1.0", "HTTP/2", "HTTP/1.1 x"});
+    const std::string line = method + " " + path + " " + version;
+    const size_t padding = random.Below(8) == 7 ? 10'000 : random.Below(2000);
+    const bool has_served = machine.serves();
+    RawConnection link(loop.get(), {address, kMetricsPort});
+    link.Send(line + "\r\nCookie: " + std::string(padding, 'x') + "\r\n\r\n");
+    if (!link.AwaitEnd(Seconds(5))) return "it keeps the connection after " + line;
+    const std::string& got = link.received;
+    const auto has_status = [&](const char* status) {
+      return got.starts_with(version + " " + status) &&
+             got.ends_with("\r\n\r\n") == (method == "HEAD");
+    };
+    bool is_right = has_status("200");
+    if (version.size() != 8 || padding > 8192) {
+      is_right = got.empty();
+    } else if (method == "POST" || path == "/health") {
+      is_right = has_status("404");
+    } else if (!path.starts_with("/healthz")) {
+      const bool may_succeed =
+          machine.serves() && (path == "/metrics" || setup.members.size() == 1);
+      is_right = (is_right && may_succeed) || (has_status("503") && !(has_served && may_succeed));
+    }
+    return is_right ? "" : "it answers " + line + " with " + absl::CHexEscape(got.substr(0, 200));
+  }
+
+  // The records are those of the simulator's model of TLS: a type, a length of two bytes, and a
+  // body.
+  std::string BreakTls(RandomStream random) {
+    if (setup.client_tls == "off" || !machine.serves()) return "";
+    const std::string greeting = {kTlsHandshakeRecord, 0, 0}, empty_data = {23, 0, 0};
+    RawConnection link(loop.get(), {address, kClientPort});
+    const uint64_t kind = random.Below(3);
+    if (kind == 0) {
+      link.Send("QUIT\r\n");
+      const char* const reply = setup.client_tls == "required" ? "requires TLS" : "+OK";
+      return link.AwaitEnd() && absl::StrContains(link.received, reply)
+                 ? ""
+                 : "it answers plaintext with " + link.received;
+    }
+    std::string records = kind == 1 ? greeting + empty_data : greeting + greeting;
+    while (kind == 2 && records.size() < 80 << 10) records += empty_data;
+    link.Send(records);
+    return link.AwaitEnd() ? "" : "it tolerates misplaced or endless TLS records";
+  }
+
+  std::string StaySilent(RandomStream random) {
+    const bool tries_tls = setup.client_tls != "off" && machine.serves();
+    RawConnection peer(loop.get(), {address, kPeerPort}), http(loop.get(), {address, kMetricsPort});
+    RawConnection client(loop.get(), {address, kClientPort});
+    if (tries_tls && (setup.client_tls == "optional" || random.Below(2) == 0))
+      client.Send(std::string(1, kTlsHandshakeRecord));
+    if (peer.AwaitEnd(Seconds(2)) || !peer.AwaitEnd(Seconds(3)))
+      return "it does not give a peer three seconds for its hello";
+    return http.AwaitEnd(Seconds(9)) && (!tries_tls || client.AwaitEnd())
+               ? ""
+               : "it keeps a silent HTTP or TLS connection";
+  }
+
+  std::string Flood(RandomStream random) {
+    const bool is_http = random.Below(2) == 0;
+    std::deque<RawConnection> links;
+    while (links.size() < (is_http ? 20u : 80u))
+      links.emplace_back(loop.get(), Endpoint{address, is_http ? kMetricsPort : kPeerPort});
+    const auto has_evicted = [&] { return std::ranges::any_of(links, &RawConnection::is_closed); };
+    return links.back().Await(has_evicted)
+               ? ""
+               : absl::StrCat("it keeps ", links.size(), " idle connections");
+  }
+
+  Computer& machine;
+  const NodeSetup& setup;
+  const std::string address;
+  const std::unique_ptr<EventLoop> loop;
+  std::set<std::string> challenges = {};
+};
+
+}  // namespace
+
+void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& setup,
+                      RandomStream& random) {
+  NodeCluster& cluster = desk.cluster();
+  Strangers strangers{machine, setup, cluster.addresses().AddressOf(machine.id()),
+                      desk.system().NewLoop()};
+  const auto visit = [&](std::string (Strangers::*make)(RandomStream), int count) {
+    for (; count > 0; --count) {
+      const RandomStream choices = desk.Draw("visit of a stranger");
+      // A slow start or a retransmission can delay the node, so only a repeated flaw counts.
+      std::string flaw = (strangers.*make)(choices);
+      for (int i = 0; i < 4 && !flaw.empty(); ++i) {
+        desk.Sleep(kReactsWithin);
+        flaw = (strangers.*make)(choices);
+      }
+      cluster.tally(kPortsFollowName).Judged();
+      if (!flaw.empty())
+        cluster.judge().Fail(kPortsFollowName, "a stranger connects to a node, and " + flaw);
+    }
+  };
+  visit(&Strangers::AskHttp, 2);
+  visit(&Strangers::ShakeHands, 8);
+  // Waiting is rare, because the cluster's heartbeats make it expensive.
+  const bool waits = random.Below(setup.client_tls == "off" ? 32 : 5) == 1;
+  if (waits || setup.members.size() == 1)
+    desk.WaitUntil([&] { return machine.serves(); }, Seconds(5));
+  visit(&Strangers::AskHttp, 3);
+  visit(&Strangers::BreakTls, 2);
+  if (waits) visit(&Strangers::StaySilent, 1);
+  if (random.Below(8) == 1) visit(&Strangers::Flood, 1);
+}
+
+}  // namespace paxosstore::sim
