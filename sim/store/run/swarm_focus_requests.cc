@@ -87,6 +87,31 @@ void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario) {
   scenario->event_budget = 0;
 }
 
+// Blocked requests keep popping, so that faults hit pops in flight. An object remembers so few
+// requests that the retries of these pops expire.
+void DrawBusyQueuesRun(RandomStream& random, Scenario* scenario) {
+  UseQueues(random, &scenario->workload);
+  scenario->workload.clients = 8;
+  scenario->workload.think = Milliseconds(4 << random.Below(3));
+  scenario->workload.mix = {{"rpush", 4}, {"blpop", 2}, {"ltrim", 1}};
+  scenario->world.shard->request_window = 1u << random.Below(3);
+  scenario->faults["partitions"] = RateOf(500, 3000);
+}
+
+// Reads yield after each element, so that writes, expiry and faults happen in the middle of them.
+void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
+  scenario->world.shard->read_elements_max = 1;
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 6,
+              .objects = 1,
+              .tagged_of_ten = 10,
+              .mix = {{"hset", 6}, {"hgetall", 6}, {"eval/scan", 3}, {"pexpire", 1}},
+              .think = Milliseconds(4 << random.Below(3))};
+  workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
+  workload.sizes = {.elements = 96, .keys_per_tag = 4, .time_to_live = Milliseconds(200)};
+  workload.use.pipelines = workload.use.transactions = {1, 4};
+}
+
 // Transactions watch keys that share a tag, while other clients keep undoing each other's writes.
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
   scenario->workload = {.clients = 8,
