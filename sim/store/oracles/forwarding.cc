@@ -9,7 +9,9 @@
 // 6. Some seconds after the last fault, writes begin at the preferred replica again.
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
@@ -212,6 +214,81 @@ class ForwardingRules final : public Oracle {
 STORE_ORACLE(ForwardingRules, "forwarding rules",
              "A forwarded request goes to a replica that can serve it, and is sent to another "
              "replica in time if the first does not answer.");
+
+// A second answer to a forwarded write, or one to an earlier process, only rarely contradicts what
+// a client was told. A missing one is hidden by a retry. So ForwardedWrites checks the causes:
+//
+// 1. A process uses no query id of an earlier process of its node.
+// 2. A replica answers each write exactly once, however often and in whatever order they arrive.
+class ForwardedWrites final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
+
+  void OnProcessEnd(ObservedReplica& self) override {
+    earlier_ids_[self].merge(processes_[self].ids);
+    processes_[self] = {};
+  }
+
+  void OnDeliver(const Hop& hop, const Message& message) override {
+    const auto* query = std::get_if<ForwardQuery>(&message.body);
+    if (query == nullptr || !query->ticket.has_value() || query->fetch.has_value()) return;
+    Process& process = processes_[cluster().replica(hop.to, hop.shard)];
+    Write& write = process.writes[{hop.from, query->round}];
+    if (write.serials.insert(query->ticket->serial).second)
+      process.unanswered[{hop.from, query->round}] = Now();
+  }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    if (const auto* query = std::get_if<ForwardQuery>(&message.body); query && !query->fetch) {
+      const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
+      processes_[self].ids.insert(query->round);
+      if (earlier_ids_[self].contains(query->round))
+        FailSend(hop, "reuses the id of a query from before its restart", message);
+    }
+    const auto* reply = std::get_if<ForwardReply>(&message.body);
+    if (reply == nullptr) return;
+    Process& process = processes_[cluster().replica(hop.from, hop.shard)];
+    const auto write = process.writes.find({hop.to, reply->round});
+    if (write == process.writes.end()) return;
+    if (process.unanswered.erase(write->first) > 0) answers_.Judged();
+    if (reply->ticket.has_value() || reply->piece.has_value()) return;
+    if (++write->second.answers > write->second.serials.size())
+      FailSend(hop, "has handled a copy of a forwarded write", message);
+  }
+
+  void OnTick(ObservedReplica& self) override {
+    std::erase_if(processes_[self].unanswered, [&](const auto& one) {
+      const auto& [name, arrived] = one;
+      if (Now() - arrived <= RequestBoundOf(cluster().options())) return false;
+      Exemption exemption = IS_LOWERED(kSerialGaps) ? "a late write may count as a copy" : nullptr;
+      if (cluster().NewestOf(self.shard_id()).changed()) exemption = kMembersChanged;
+      if (cluster().health().Among({self.node()}, arrived) != NodeFault::kNone)
+        exemption = kRecentFault;
+      if (Judges(answers_, exemption))
+        Fail(self, "has not answered the write that n" + ToString(name.first) + " forwarded at " +
+                       ToString(arrived));
+      return true;
+    });
+  }
+
+ private:
+  using Name = std::pair<NodeId, uint64_t>;  // the sender and the id of its query
+  struct Write {
+    std::set<uint64_t> serials;  // An id recurs with a new serial after kAttemptsMax attempts.
+    size_t answers = 0;
+  };
+  struct Process {
+    std::set<uint64_t> ids;  // of the queries that it has sent
+    std::map<Name, Write> writes;
+    std::map<Name, Instant> unanswered;
+  };
+
+  Tally& answers_ = tally("one answer");
+  PerReplica<Process> processes_;
+  PerReplica<std::set<uint64_t>> earlier_ids_;
+};
+STORE_ORACLE_PART(ForwardedWrites, "forwarding rules");
 
 }  // namespace
 }  // namespace paxosstore::sim

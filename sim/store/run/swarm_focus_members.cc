@@ -50,7 +50,11 @@ void DrawForwardingRun(RandomStream& random, Scenario* scenario) {
   // The clients send each request only once, so a wrong "not done" is not hidden by a retry.
   workload.nameless = {random.Below(4), 3};
   workload.patient = true;
-  if (random.Below(2) == 0) scenario->world.shard->answer_piece_bytes = 16;
+  if (random.Below(2) == 0) {
+    scenario->world.shard->answer_piece_bytes = 16;
+    workload.sizes.value_bytes = std::max(workload.sizes.value_bytes, 64u);
+  }
+  if (random.Below(2) == 0) scenario->world.link.duplicate = scenario->world.link.reorder = {1, 8};
   for (FaultRate* rate :
        {&faults["crashes"], &faults["pauses"], &faults["partitions"], &faults["bad_links"],
         &faults["connection_resets"], &faults["bandwidth"], &faults["planned_stops"]}) {
