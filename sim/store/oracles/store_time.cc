@@ -3,10 +3,12 @@
 //
 // - No key expires early because of a single wrong clock: the time up to which keys have expired
 //   is not after the second highest clock.
+// - A single wrong clock neither moves the beginning of a time to live nor keeps a key alive.
 // - With correct clocks, a time to live begins at the true time.
 // - With correct clocks in a healthy cluster, the time is known, and keys expire soon after their
 //   deadline.
 #include <algorithm>
+#include <map>
 
 #include "core/model/object_state.h"
 #include "core/replica/context/shard_options.h"
@@ -29,6 +31,8 @@ class StoreTime final : public Oracle {
 
   void OnClockFault(NodeId node, Duration jump, int64_t drift) override {
     drift_max_ = std::max(drift_max_, drift);
+    has_drifted_ |= drift != 0;
+    if (jump != Duration()) jumped_at_[node] = Now();
     WallError& error = errors_[node.value()];
     error.offset = error.offset + jump;
     error.offset_max = std::max(error.offset_max, error.offset);
@@ -59,6 +63,10 @@ class StoreTime final : public Oracle {
       return fail("and expires keys " + std::to_string(expired_ms - true_ms) +
                   " ms early, although at most one clock is so far ahead");
     }
+    if (wrong) {
+      if (const char* what = JudgeWithWrongClock(cluster().replica(node, object), state, true_ms))
+        fail(std::string(what) + ", although only one clock is wrong");
+    }
     if (!true_time_.JudgedUnless(wrong, "a clock has been wrong")) return;
     const char* const unsettled = WhyUnsettled(cluster().replica(node, object));
     const bool is_settled = unsettled == nullptr;
@@ -83,11 +91,33 @@ class StoreTime final : public Oracle {
     Duration offset_max;
   };
 
+  // Returns what is wrong with the times of `state`, or null.
+  const char* JudgeWithWrongClock(const ObservedReplica& self, const model::ObjectState& state,
+                                  int64_t true_ms) {
+    if (one_wrong_.ExemptIf(has_drifted_ || jumped_at_.size() > 1 || options_.nodes == 1,
+                            "a clock has drifted, or too many have jumped"))
+      return nullptr;
+    // A reading of another clock may have been under way since the run began.
+    if (state.stamp_ms != model::kNoTime &&
+        state.stamp_ms < SimClock::kWallStart.ms - kTrustedAheadMs - kRoundingMs)
+      return "at a time that is long past";
+    const bool is_settled =
+        Now() >= jumped_at_.begin()->second + Settling() && WhyUnsettled(self) == nullptr;
+    if (!one_wrong_.JudgedUnless(!is_settled, "the node may lack recent readings of the clocks"))
+      return nullptr;
+    const int64_t lag_ms = lag_max_.ns / kNanosInMs;
+    if (state.stamp_ms == model::kNoTime) return "without knowing the time";
+    if (state.stamp_ms > true_ms + lag_ms) return "at a time in the future";
+    return state.expired_upto_ms() < true_ms - lag_ms ? "and expires keys late" : nullptr;
+  }
+
+  Duration Settling() const { return options_.shard->heartbeat_every * 2 + lag_max_; }
+
   // Returns why `self` may lack recent clock readings of the other members, or null.
   const char* WhyUnsettled(const ObservedReplica& self) const {
     if (options_.link.loss.numerator != 0 || !cluster().faults_are_known())
       return "the links may lose any number of messages";
-    const Duration settling = options_.shard->heartbeat_every * 2 + lag_max_;
+    const Duration settling = Settling();
     const Configuration& newest = cluster().NewestOf(self.shard_id());
     if (newest.Find(self.node()) == nullptr || Now() < members_changed_at_ + settling)
       return "the members are new";
@@ -102,6 +132,9 @@ class StoreTime final : public Oracle {
 
   Tally& true_time_ = tally("a time to live begins at the true time");
   Tally& prompt_ = tally("keys expire soon");
+  Tally& one_wrong_ = tally("one wrong clock");
+  std::map<NodeId, Instant> jumped_at_;  // when each wall clock has last jumped
+  bool has_drifted_ = false;
   Instant members_changed_at_;
   const WorldOptions& options_ = cluster().options();
   const LatencyModel& link_ = options_.link.latency;
