@@ -2,6 +2,9 @@
 // its replica does not conclude that it has lost its votes.
 #include <algorithm>
 
+#include "core/model/object_state.h"
+#include "core/paxoslog/default_object.h"
+#include "core/paxoslog/request_window.h"
 #include "sim/store/oracles/observed_cluster.h"
 
 namespace paxosstore::sim {
@@ -17,6 +20,18 @@ class StorageRecovers final : public Oracle {
     if (!absl::IsDataLoss(status)) return;
     if (!tally().JudgedUnless(self.HasLostData() || self.HasSeenDiskError(), kHarmed)) return;
     Fail(self, (refused ? "cannot start: " : "stops: ") + std::string(status.message()));
+  }
+
+  // A binary opens each directory whose data format it knows, so no record may need a later format.
+  void OnDurable(NodeId node, const ObjectTrack& object, const EntryRecord& record) override {
+    const ObservedReplica& self = cluster().replica(node, object);
+    if (record.value == nullptr || self.shard() == nullptr) return;
+    const Value& value = *record.value;
+    const uint32_t needed = std::max(
+        {model::DataFormatOf(value.payload), value.skips() ? kDataFormatOfDefaultObjects : 0,
+         value.window.starts_with(std::string_view("\x80\x00", 2)) ? kDataFormatOfTokens : 0});
+    if (needed > self.entries().data_format() && self.IsUnharmed())
+      Fail(self, "stores a value of " + object.name + " that needs a later data format");
   }
 
   // Repair would hide this failure, because the other replicas restore everything. An initial

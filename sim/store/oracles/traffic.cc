@@ -6,6 +6,7 @@
 // 3. A message that only notifies its receiver of a chosen value is not answered with a newer one.
 //    Two replicas would otherwise keep answering each other for as long as the object changes.
 // 4. Background repair adds no data to a connection in which too much is waiting already.
+// 5. A page of a listing ends once it has the requested number of names, or too many bytes.
 //
 // These rules hold under all faults. Breaking one never gives a wrong answer, but under load it
 // makes a slow replica or a slow link slower still.
@@ -16,6 +17,7 @@
 #include <utility>
 
 #include "absl/container/flat_hash_map.h"
+#include "core/base/place.h"
 #include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/shard.h"
@@ -79,6 +81,21 @@ bool IsRepairData(const Message& request, const Message& reply) {
   const auto* paxos = std::get_if<PaxosMessage>(&reply.body);
   return std::holds_alternative<VersionDigest>(request.body) && paxos != nullptr &&
          HasChosenValue(*paxos);
+}
+
+bool IsOversizedPage(const Message& request, const Message& reply) {
+  const auto* query = std::get_if<ListQuery>(&request.body);
+  const auto* page = std::get_if<ListReply>(&reply.body);
+  if (query == nullptr || page == nullptr || page->round != query->round) return false;
+  // The last name may exceed the limits, and so may others that have the same place.
+  size_t names = 0, bytes = 0;
+  for (const std::string& name : page->objects) {
+    if (PlaceOfObject(name) == PlaceOfObject(page->objects.back())) break;
+    ++names;
+    bytes += name.size();
+  }
+  return names > (query->limit > 0 ? query->limit : THRESHOLD(kListedNames, size_t{512}).value()) ||
+         bytes > THRESHOLD(kListedBytes, size_t{256} << 10).value();
 }
 
 class Traffic final : public Oracle {
@@ -146,6 +163,7 @@ class Traffic final : public Oracle {
       return FailSend(hop, "adds repair data to " + std::to_string(queued_back_) + " queued bytes",
                       reply);
     }
+    if (IsOversizedPage(request, reply)) return FailSend(hop, "sends too large a page", reply);
     const auto* read = std::get_if<ReadReply>(&reply.body);
     if (read != nullptr && ReturnsHeldValue(request, *read))
       return FailSend(hop, "sends a value that the receiver holds", reply);
