@@ -1,6 +1,6 @@
 // The optional last phases of a run, which follow once the replicas have converged: final reads,
-// idle, repair and failover. They test the work that a cluster does by itself, and that the clients
-// of a run would otherwise hide or never wait for.
+// idle, repair, paths, throttle and failover. They test the work that a cluster does by itself, and
+// that the clients of a run would otherwise hide or never wait for.
 #ifndef PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 #define PAXOSSTORE_SIM_STORE_RUN_END_PHASES_H_
 
@@ -24,6 +24,11 @@ ORACLE_PROMISE(kFailoverName, "failover is quick",
 ORACLE_PROMISE(
     kRepairEndsName, "repair ends under load",
     "Damage that nobody reads is found and repaired in bounded time, even while clients write.");
+ORACLE_PROMISE(kShortPathsName, "requests take the shortest path",
+               "An uncontended request takes only the round trips, messages and memory of its "
+               "path, and is counted under that path.");
+ORACLE_PROMISE(kThrottleName, "repair yields to clients",
+               "Repair slows down while clients are much slower than usual, and only then.");
 
 // Reads all keys of each object that clients have used, at one replica or at all of them, and adds
 // the reads to the history as operations of client 0. The run fails if a healthy replica cannot
@@ -42,6 +47,26 @@ bool SuitsFailoverPhase(const WorldOptions& options);
 // The phase restarts the nodes, and gives links and disks steady latencies while it lasts.
 // REQUIRES: the clients have stopped, and SuitsFailoverPhase.
 void RunFailoverPhase(World& world, StoreInjector& injector, int cases);
+
+// Returns true if several nodes have one shard, the links have no jitter and a sync takes
+// kIdealSync. The latency of a request then shows its round trips. Only such a run has the next two
+// phases (DrawIdealRun).
+inline constexpr Duration kIdealSync = Nanoseconds(1500);
+bool HasIdealTiming(const WorldOptions& options);
+
+// Reads and writes new keys at random nodes, one node at a time. The run fails if a request costs
+// more than its path should. `absent` is a node that is paused, or 0 if there is none.
+// REQUIRES: the clients have stopped, and there is one shard.
+void RunPathsPhase(World& world, NodeId absent);
+
+// Keeps reading over fast and slow links, before and after node 3 has lost its disk. The run fails
+// unless repair is throttled exactly while the reads are slow. The repair may outlast the phase.
+// REQUIRES: the clients have stopped, and there are three nodes with one shard.
+void RunThrottlePhase(World& world, StoreInjector& injector);
+
+// Gives `node` a request for each command, whose first argument is its key. Returns the time until
+// all have succeeded, or the time limit of requests. The history does not record them.
+Duration TimeCommands(World& world, NodeId node, std::vector<std::vector<std::string>> commands);
 
 // Leaves the cluster without load until it has finished its background work and is quiet
 // (sim/store/oracles/idle.h). The run fails if that exceeds a time limit derived from the settings.

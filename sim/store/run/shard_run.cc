@@ -27,6 +27,21 @@ constexpr Duration kConvergenceStep = Milliseconds(250);
 // The number of cases of the failover phase. A run with an event budget has only one.
 constexpr int kFailoverCases = 10;
 
+// Lets each node that forwards requests to `replica` measure its answers. A forwarder probes only a
+// replica that it knows to be near, and otherwise needs a long time-out to find it silent.
+void ForwardWritesTo(World& world, NodeId replica) {
+  constexpr int kTriedKeys = 256, kWrites = 48;
+  for (const NodeId node : world.nodes()) {
+    for (int i = 0; i < kTriedKeys; ++i) {
+      const std::string key = "near:" + std::to_string(i);
+      const Placement::Nodes order = world.placement().OrderOf(key, world.NewestOf(ShardId()));
+      if (order[0] != replica || std::ranges::count(order, node) > 0) continue;
+      for (int n = 0; n < kWrites; ++n) TimeCommands(world, node, {{"INCRBY", key, "1"}});
+      break;
+    }
+  }
+}
+
 class ShardRun final : public ScenarioRun {
  public:
   ShardRun(const Scenario& scenario, uint64_t seed, const RunOptions& options)
@@ -235,6 +250,16 @@ void ShardRun::EndPhases() {
       RunRepairPhase(world_, injector_, scenario_.repair);
       Converge();
     }
+  }
+  if (HasIdealTiming(world_.options()) && can_run(kShortPathsName)) {
+    RunPathsPhase(world_, NodeId());
+    if (world_.nodes().size() == 3 && scenario_.idle) RunThrottlePhase(world_, injector_);
+    // Node 3 is the absent one, because it owns no first entries once it has lost its disk.
+    ForwardWritesTo(world_, NodeId(3));
+    injector_.Inject({.at = world_.now(), .kind = faults::kPause, .node = NodeId(3)});
+    RunPathsPhase(world_, NodeId(3));
+    injector_.Inject({.at = world_.now(), .kind = faults::kResume, .node = NodeId(3)});
+    Converge();
   }
   // This phase comes last, because its restarts would hide what the others look for.
   if (scenario_.failover && SuitsFailoverPhase(world_.options()) && can_run(kFailoverName)) {

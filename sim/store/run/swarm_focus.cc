@@ -34,6 +34,7 @@ constexpr Focus kFocuses[] = {
     {2, DrawLargeCollectionsRun},
     {2, DrawTransactionsRun, /*keeps_faults=*/true},
     {4, DrawLongTransactionsRun},
+    {4, DrawIdealRun},
     {2, DrawBusyQueuesRun, /*keeps_faults=*/true},
     {2, DrawLongReadsRun, /*keeps_faults=*/true},
 };

@@ -20,6 +20,7 @@ namespace paxosstore::sim {
 // These functions change the scenario so that any stall of the healthy nodes is detected, with few
 // faults or with heavy contention. Defined in swarm_stalls.cc.
 void DrawQuietRun(RandomStream& random, Scenario* scenario);
+void DrawIdealRun(RandomStream& random, Scenario* scenario);
 void DrawPacedRun(RandomStream& random, Scenario* scenario);
 void DrawContendedRun(RandomStream& random, Scenario* scenario);
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "core/replica/context/shard_options.h"
+#include "sim/store/run/end_phases.h"
 #include "sim/store/run/swarm_focus.h"
 
 namespace paxosstore::sim {
@@ -62,6 +63,7 @@ void FillMostDisks(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
   const NodeId spared = DrawVictim(random, world);
   world.shard->heartbeat_every = std::min(world.shard->heartbeat_every, Milliseconds(250));
+  scenario->workload.think = std::max(scenario->workload.think, Milliseconds(16));
   for (NodeId node(1); node.value() <= world.nodes; node = node.Next()) {
     if (node == spared) continue;
     scenario->events.push_back(
@@ -75,7 +77,7 @@ void DrawQuietRun(RandomStream& random, Scenario* scenario) {
   const uint64_t kind = random.Below(8);
   if (kind < 2) AddLastingFault(random, scenario);
   if (kind >= 2 && kind < 4) AddRecurringFaults(random, scenario);
-  if (kind == 4) FillMostDisks(random, scenario);
+  if (kind == 4 || kind == 5) FillMostDisks(random, scenario);
 }
 
 // Clients rarely compete, and the settings are those of a real node. So most requests have to take
@@ -107,6 +109,37 @@ void DrawPacedRun(RandomStream& random, Scenario* scenario) {
                              world.disk.sync_latency.base * 8;
   workload.attempts_max = 40;
   AddLastingFault(random, scenario);
+}
+
+// The run has a few early faults, and then the phases that need HasIdealTiming. A round trip is
+// shorter than every time-out of the store.
+void DrawIdealRun(RandomStream& random, Scenario* scenario) {
+  constexpr uint32_t kNodes[] = {3, 3, 5, 6, 6};
+  SetShape(scenario, kNodes[random.Below(std::size(kNodes))]);
+  WorldOptions& world = scenario->world;
+  const bool unanimous_writes = world.shard->unanimous_writes;
+  *world.shard = {
+      .unanimous_writes = unanimous_writes, .anti_entropy_objects = 16, .inventory_rate = 50};
+  scenario->thresholds.clear();
+  world.store.group_bytes_max = storage::StoreOptions().group_bytes_max;
+  world.store.segment_bytes = 256 << 10;
+  world.link = {};
+  world.link.latency = {random.Between(Microseconds(150), Microseconds(220)), {}, {}, {}};
+  world.disk.sync_latency = {kIdealSync, {}, {}, {}};
+  world.disk.free_bytes = UINT64_MAX;
+  scenario->workload = {
+      .clients = 4, .objects = 8, .mix = {{"get", 1}, {"set", 1}}, .think = Milliseconds(50)};
+  scenario->fault_time = Seconds(1);
+  scenario->idle = scenario->failover = true;
+  // Forwarding has the most cases of failover, and a run without a budget tries several.
+  if (world.nodes == 6) scenario->event_budget = 0;
+  AddRecurringFaults(random, scenario);
+  if (random.Below(2) == 0) return;
+  const int64_t jump_ms = int64_t{2000} << random.Below(10);
+  scenario->events.push_back({.at = Instant() + Milliseconds(100),
+                              .kind = faults::kJumpWall,
+                              .node = DrawVictim(random, world),
+                              .amount = random.Below(2) == 0 ? jump_ms : -jump_ms});
 }
 
 // All clients use one object without a pause, each through one node.
