@@ -83,6 +83,8 @@ absl::Status Run::ReadChecked(uint64_t offset, uint64_t length, uint32_t crc,
     wrong = file_->Damage(place_.offset + offset, "checksum mismatch");
     DECISION(kWholeNode, "rejects a block of a main file: {}", wrong);
   }
+  // A file with a bad sector goes to quarantine too, because the rest of it can be salvaged.
+  if (absl::IsDataLoss(wrong)) file_->damaged = true;
   return wrong;
 }
 

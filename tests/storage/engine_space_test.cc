@@ -180,6 +180,21 @@ TEST(Quarantine, HasTheMainFilesOfALostDeltaLog) {
   EXPECT_EQ(filled.CountFiles("damaged-md-main-"), files);
 }
 
+TEST(Quarantine, HasAMainFileWithABadSector) {
+  Filled filled(MainDelta());
+  filled.Fill(1, 2000);
+  auto options = filled.machine.disk().options();
+  options.bad_sectors = {1, 1};
+  filled.machine.disk().set_options(options);
+  for (uint64_t offset = 40; offset < 100'000; offset += 1000) filled.Inject("md-main-", offset);
+  StorageEngine& engine = filled.machine.engine();
+  std::string value;
+  for (uint64_t i = 0; i < 2000; ++i) engine.Get(NameOf(0), NameOf(i), &value).IgnoreError();
+  ASSERT_TRUE(engine.Drop(NameOf(0)).ok() && filled.machine.Flush().ok() &&
+              filled.machine.Settle());
+  EXPECT_GT(filled.CountFiles("damaged-md-main-"), 0);
+}
+
 TEST(Quarantine, HasSegmentsOfBitcaskInWhichAStartHasFoundDamage) {
   Filled filled(Bitcask());
   filled.Fill(1, 200);
