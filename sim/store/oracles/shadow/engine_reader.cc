@@ -11,6 +11,12 @@ constexpr size_t kScanStepsMax = 64;
 constexpr int kChangePiecesMax = 6;
 constexpr int kPointReads = 6;
 
+void StepAtRandom(ElementCursor& cursor, RandomStream& random) {
+  for (uint64_t steps = random.Below(4); steps > 0 && cursor.Valid(); --steps) {
+    random.Below(2) == 0 ? cursor.Next() : cursor.Previous();
+  }
+}
+
 // `names` are places to seek to, in addition to the elements that the scans find.
 void ReadSnapshot(const ElementView& view, std::vector<std::string> names, RandomStream& random) {
   const std::unique_ptr<ElementCursor> cursor = view.NewCursor();
@@ -28,11 +34,10 @@ void ReadSnapshot(const ElementView& view, std::vector<std::string> names, Rando
   for (int i = 0; i < kPointReads && !names.empty(); ++i) {
     std::string name = names[random.Below(names.size())];
     if (random.Below(4) == 0) name.push_back('\0');
+    if (random.Below(8) == 0) name[random.Below(name.size())] ^= 1;
     view.Get(name, &value).IgnoreError();
     random.Below(2) == 0 ? cursor->Seek(name) : cursor->SeekBack(name);
-    for (uint64_t steps = random.Below(4); steps > 0 && cursor->Valid(); --steps) {
-      random.Below(2) == 0 ? cursor->Next() : cursor->Previous();
-    }
+    StepAtRandom(*cursor, random);
   }
 }
 
@@ -87,11 +92,15 @@ void EngineReader::OnApplied(std::string_view object, const ElementBatch& batch)
   }
   const uint64_t number = ++snapshots_;
   const Duration delay = Milliseconds(int64_t{1} << random_.Below(10));
-  held_[number] = {engine_->Snapshot(object),
-                   executor_->After(delay, [this, number, names = std::move(names)] {
-                     ReadSnapshot(*held_.at(number).snapshot, names, random_);
-                     held_.erase(number);
-                   })};
+  Held& held = held_[number];
+  held.snapshot = engine_->Snapshot(object);
+  held.cursor = held.snapshot->NewCursor();
+  if (!names.empty()) held.cursor->Seek(names.front());
+  held.timer = executor_->After(delay, [this, number, &held, names = std::move(names)] {
+    StepAtRandom(*held.cursor, random_);
+    ReadSnapshot(*held.snapshot, names, random_);
+    held_.erase(number);
+  });
 }
 
 }  // namespace paxosstore::sim

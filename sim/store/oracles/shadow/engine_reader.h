@@ -41,6 +41,8 @@ class EngineReader {
  private:
   struct Held {
     std::unique_ptr<ElementView> snapshot;
+    // The cursor keeps its position in the snapshot while the object changes.
+    std::unique_ptr<ElementCursor> cursor;
     TimerId timer;
   };
 
