@@ -51,6 +51,7 @@ Reply DumpReply(const Backend& backend, const std::string& object, Result result
 struct BackupPage {
   void Add(std::string object, Reply dump) {
     if (dump.kind == Reply::Kind::kError && !error.has_value()) error = dump;
+    (void)CROSSES(kBackupObjectBytes, !dump.items.empty() && dump.items[0].integer != 0);
     items.push_back(Reply::Bulk(std::move(object)));
     items.push_back(std::move(dump));
     AnswerIfComplete();
@@ -107,7 +108,6 @@ OptionalReply ClusterDump(ServerCall& call) {
   if (ObjectOfKey(call.argv[2]) != call.argv[2] && !IsDeclaredObject(call.argv[2]))
     return Reply::Error("ERR no object has this name");
   if (OptionalReply refusal = WhyNoBackup(call.core)) return refusal;
-  (void)CROSSES(kBackupObjectBytes, first == 0);
   Backend& backend = *call.core.backend;
   backend.Submit(
       DumpRequest(call.argv[2], static_cast<uint64_t>(first), model::kMadeBytesMax),
