@@ -77,6 +77,11 @@ void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
     return OperatorDesk::Invocation{{"restore", DrawMemberAddress(desk), WorkPath(kBackupFile)},
                                     {{kBackupFile, backup.contents}}};
   };
+  OperatorDesk::Invocation invalid = restore();
+  invalid.files[kBackupFile] = WithDamage(desk, backup.contents);
+  RequireRefusal(desk, invalid, "a damaged file");
+  invalid.arguments[0] = "backup";
+  RequireRefusal(desk, invalid, "the name of an existing file");
   const auto succeeds_despite_fault = [&] {
     RandomStream random = desk.Draw("operator's restore");
     if (random.Below(2) == 0) return false;

@@ -240,9 +240,10 @@ std::optional<ClusterChange> PrepareMove(OperatorDesk& desk, SlotSet slots,
   }
   if (slots.empty()) return std::nullopt;
   change.arguments.insert(change.arguments.end(), {"--slots", ToString(slots)});
-  change.find_flaw = [=, &cluster](HeldSlots held, bool) -> std::string {
+  change.find_flaw = [=, &cluster](HeldSlots held, bool was_alone) -> std::string {
     for (const NodeId node : cluster.nodes()) {
       if ((receivers.contains(node) && !(slots - held[node]).empty()) ||
+          (was_alone && !(held[node] - slots - before->Of(node)).empty()) ||
           (is_replaced(node) && !(slots & held[node]).empty()))
         return "node " + ToString(node) + " holds the slots {" + ToString(held[node]) + "}";
     }

@@ -11,6 +11,7 @@
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/key_space.h"
+#include "sim/store/nodes/operator/machine_setup.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/slot_holders.h"
 
@@ -152,6 +153,8 @@ void InspectFolder(OperatorDesk& desk, NodeId node) {
     commands.back().insert(commands.back().end(), {"--object", cluster.world().objects.front()});
   for (std::vector<std::string>& words : commands) {
     words.push_back(folder.arguments.front());
+    if (random.Below(3) == 0 && folder.files.contains("data-" + ToString(node) + "/shard-0/memory"))
+      words.back() += "/shard-0";
     if (random.Below(2) == 1) words.push_back("--json");
     const OperatorDesk::Outcome outcome = RunWithIoErrors(desk, {words, folder.files});
     const std::string name = "`" + words[0] + " " + words[1] + "`";
@@ -204,6 +207,11 @@ void RecoverLostKeys(OperatorDesk& desk) {
       cluster.computer(node).RemoveTree(kDataDirectory + ("/shard-" + std::to_string(shard)));
   }
   for (const NodeId node : members) StartNode(desk, node);
+  Insist(desk, "see the loss of two disks in `health`", [&] {
+    const OperatorDesk::Outcome health = RunHealth(desk);
+    const bool is_seen = health.code == 2 && health.output.find("not served") != std::string::npos;
+    return is_seen || !keys.complete() ? absl::OkStatus() : absl::UnknownError(Describe(health));
+  });
   const bool is_done = Insist(desk, "recover the lost keys", [&] {
     return StatusOf(desk.Run(
         {{"recover-keys", WorkPath(kConfigFile), "--yes"}, ToolFilesOf(cluster, survivor).files}));
@@ -219,6 +227,7 @@ void RecoverNewCluster(OperatorDesk& desk) {
   const bool has_majority = HasZones(cluster.world()) || random.Below(3) != 2;
   if (!has_majority) sources.resize(1);
   const PlannedOperation planned(cluster);
+  if (has_majority) JoinUnusedNode(desk);
   // A single source misses these writes, and may then copy their elements without their entries.
   auto away =
       has_majority || members.size() < 3 ? std::nullopt : StopIfServing(desk, sources.front());

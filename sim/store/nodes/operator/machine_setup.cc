@@ -58,7 +58,11 @@ bool WriteMachineFiles(OperatorDesk& desk, const std::string& verb, NodeId node,
     if (verb == "join" && !cluster.ZoneOf(node).empty())
       arguments.insert(arguments.end(), {"--zone", cluster.ZoneOf(node)});
     FileTree files = UsesTls(cluster.options()) ? desk.certificates().FilesOf(node) : FileTree();
-    files["token"] = token.files["token"];
+    // The token is checked before any node is asked. Its final line break does not count.
+    const std::string& line = token.files["token"];
+    files["token"] = WithDamage(desk, line.substr(0, line.size() - 1));
+    RequireRefusal(desk, {arguments, files}, "a damaged token");
+    files["token"] = line;
     OperatorDesk::Outcome made = RunWithInterruption(desk, {arguments, files});
     if (made.code == 0) {
       cluster.computer(node).WriteTree(kConfigDirectory,
@@ -78,6 +82,16 @@ bool JoinNode(OperatorDesk& desk, NodeId node) {
   cluster.InstallNode(node);
   StartNode(desk, node);
   return true;
+}
+
+std::optional<NodeId> JoinUnusedNode(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  if (cluster.status().settled_members().size() < 3) return std::nullopt;
+  for (const NodeId node : cluster.nodes()) {
+    if (cluster.computer(node).ReadTree(kConfigDirectory).contains(kConfigFile)) continue;
+    return JoinNode(desk, node) ? std::optional(node) : std::nullopt;
+  }
+  return std::nullopt;
 }
 
 void ReplaceNodeMachine(OperatorDesk& desk, NodeId node) {

@@ -10,6 +10,8 @@ namespace paxosstore::sim {
 // Gives a node that has no configuration its files, and starts it. It is not a member yet. Returns
 // false if the run has failed. REQUIRES: the cluster has at least three members.
 bool JoinNode(OperatorDesk& desk, NodeId node);
+// Calls JoinNode for a node that has never run, and returns it. Returns nullopt if none can join.
+std::optional<NodeId> JoinUnusedNode(OperatorDesk& desk);
 
 // Destroys the machine of the member `node`, and starts the node on an empty disk, possibly at a
 // new address. Does nothing unless the cluster is healthy and may lose a node's data.

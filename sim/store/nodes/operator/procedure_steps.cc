@@ -1,11 +1,15 @@
 #include "sim/store/nodes/operator/procedure_steps.h"
 
 #include <algorithm>
+#include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "absl/strings/str_split.h"
+#include "sim/store/nodes/node_replicas.h"
+#include "sim/store/oracles/fault_free.h"
 
 namespace paxosstore::sim {
 
@@ -68,12 +72,39 @@ OperatorDesk::Outcome RunWithIoErrors(OperatorDesk& desk, OperatorDesk::Invocati
     invocation.io_error = {static_cast<IoCall>(call), 1 + random.Below(whole.calls[call])};
     const OperatorDesk::Outcome outcome = desk.Run(invocation);
     if (outcome.code == 0) return outcome;
+    if (invocation.arguments[0] == "backup" && outcome.code == 2 && !outcome.files.empty()) {
+      desk.cluster().judge().Fail(kCommandsDoWhatTheySayName,
+                                  "a failed `backup` leaves " + outcome.files.begin()->first);
+    }
     if (outcome.errors.empty() && outcome.output.empty()) {
       desk.cluster().judge().Fail(kCommandsDoWhatTheySayName,
                                   "`" + invocation.arguments[0] + "` fails without a message");
     }
   }
   return whole;
+}
+
+std::string WithDamage(OperatorDesk& desk, std::string bytes) {
+  RandomStream random = desk.Draw("operator's damaged file");
+  // Headers and trailers are short, so the ends of the file are preferred.
+  size_t at =
+      random.Below(random.Below(2) == 0 ? bytes.size() : std::min<size_t>(bytes.size(), 26));
+  if (random.Below(2) == 0) at = bytes.size() - 1 - at;
+  const uint64_t way = random.Below(5);
+  if (way == 0) return bytes + "x";
+  if (way == 1) return bytes.substr(0, at);
+  bytes[at] = bytes[at] == 'x' ? 'y' : 'x';
+  return bytes;
+}
+
+void RequireRefusal(OperatorDesk& desk, const OperatorDesk::Invocation& invocation,
+                    const std::string& flaw) {
+  const OperatorDesk::Outcome outcome = desk.Run(invocation);
+  desk.cluster().tally(kCommandsDoWhatTheySayName).Judged();
+  if (outcome.code == 2 && outcome.files == invocation.files) return;
+  desk.cluster().judge().Fail(kCommandsDoWhatTheySayName,
+                              "`" + invocation.arguments[0] + "` accepts " + flaw +
+                                  ", or changes files: " + Describe(outcome));
 }
 
 bool NothingHinders(NodeCluster& cluster, Instant since) {
@@ -132,8 +163,35 @@ NodeId DrawMember(OperatorDesk& desk) {
 }
 
 OperatorDesk::Outcome RunHealth(OperatorDesk& desk) {
-  return desk.Run(
-      {{"health", WorkPath(kConfigFile)}, ToolFilesOf(desk.cluster(), DrawMember(desk)).files});
+  NodeCluster& cluster = desk.cluster();
+  const auto recovering = [&cluster] {
+    std::set<std::tuple<NodeId, ShardId, Generation>> found;
+    ObservedCluster& replicas = cluster.replicas();
+    for (const ShardId shard : replicas.shards()) {
+      for (const NodeId node : replicas.MembersOf(shard)) {
+        const ObservedReplica& replica = replicas.replica(node, shard);
+        if (cluster.status().IsSettledMember(node) && replica.shard() != nullptr &&
+            !HasAllVotes(replica))
+          found.emplace(node, shard, replica.generations().own);
+      }
+    }
+    return found;
+  };
+  const auto before = recovering();
+  const OperatorDesk::Outcome health =
+      desk.Run({{"health", WorkPath(kConfigFile)}, ToolFilesOf(cluster, DrawMember(desk)).files});
+  for (const char* problem : {"down: ", "can count on only", "not served", "Two processes"}) {
+    if (health.code == 0 && health.output.find(problem) != std::string::npos)
+      cluster.judge().Fail(kHealthIsTrueName,
+                           "`health` names a problem, but ends with " + Describe(health));
+  }
+  for (const auto& replica : recovering()) {
+    if (health.code != 0 || !before.contains(replica) || cluster.world().nodes == 1) continue;
+    cluster.judge().Fail(kHealthIsTrueName, "node " + ToString(std::get<NodeId>(replica)) +
+                                                " has lost votes, but `health` ends with " +
+                                                Describe(health));
+  }
+  return health;
 }
 
 bool AwaitHealthy(OperatorDesk& desk, Duration timeout) {

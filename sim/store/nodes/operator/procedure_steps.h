@@ -47,6 +47,13 @@ OperatorDesk::Outcome RunWithFault(OperatorDesk& desk, OperatorDesk::Invocation 
 // with one of its calls failing. Returns the outcome of such a run that exits with 0, so that the
 // caller judges its claim of success. If there is none, returns that of the first run.
 OperatorDesk::Outcome RunWithIoErrors(OperatorDesk& desk, OperatorDesk::Invocation invocation);
+// Returns `bytes` with one of them changed, with more at the end, or cut off. REQUIRES: `bytes` is
+// not empty.
+std::string WithDamage(OperatorDesk& desk, std::string bytes);
+// Runs a command whose input has `flaw`. It must exit with 2, and leave its files as they are.
+void RequireRefusal(OperatorDesk& desk, const OperatorDesk::Invocation& invocation,
+                    const std::string& flaw);
+
 // Returns true if no fault has been in effect since `since`, and nodes refuse no connections.
 bool NothingHinders(NodeCluster& cluster, Instant since);
 // Counts a command as a case of kCommandsSucceedName, which is exempt unless `is_undisturbed`.
@@ -93,7 +100,8 @@ ToolFiles ToolFilesOf(NodeCluster& cluster, NodeId node);
 // member.
 NodeId DrawMember(OperatorDesk& desk);
 
-// Runs `paxosctl health` with the configuration file of a random settled member.
+// Runs `paxosctl health` with the configuration file of a random settled member. The run fails if
+// it exits with 0 although it names a problem, or a member lacks votes before and after it.
 OperatorDesk::Outcome RunHealth(OperatorDesk& desk);
 // Repeats `paxosctl health` until it exits with 0. Returns false if `timeout` expires first.
 bool AwaitHealthy(OperatorDesk& desk, Duration timeout);
