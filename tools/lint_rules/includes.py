@@ -95,7 +95,7 @@ MAY_INCLUDE = {
     # The judge of whole nodes knows their configuration format and RESP, and none of their code.
     "sim/store/nodes": (*_SIM, "net/node/config.pb.h", "net/node/settings"),
     "sim/store/clients": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
-    "sim/store/nodes/operator": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
+    "sim/store/nodes/operator": (*_SIM, "net/client", "net/resp", "net/tls/tls_stream.h"),
     "sim/store/run/subject": (*_SIM, "sim/lib/os", "sim/lib/campaign"),
     "sim/store/run/bugs": (*_SIM, "sim/lib/os", "sim/lib/campaign", "sim/store/run/subject"),
     "sim/store/real": (*_SIM, "sim/lib/os", "sim/lib/campaign", "net"),

@@ -7,8 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "sim/store/nodes/operator/application.h"
 #include "sim/store/nodes/operator/backups.h"
 #include "sim/store/nodes/operator/cluster_changes.h"
+#include "sim/store/nodes/operator/damaged_exports.h"
 #include "sim/store/nodes/operator/data_folders.h"
 #include "sim/store/nodes/operator/full_disk.h"
 #include "sim/store/nodes/operator/machine_setup.h"
@@ -16,6 +18,7 @@
 #include "sim/store/nodes/operator/passwords.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/readiness_probes.h"
+#include "sim/store/nodes/operator/reports.h"
 #include "sim/store/nodes/operator/restarts.h"
 #include "sim/store/nodes/operator/tls_changes.h"
 #include "sim/store/run/faults/store_faults.h"
@@ -32,7 +35,7 @@ constexpr std::string_view kProcedureNames[] = {
     "rolling-upgrade", "change-secret", "add",          "remove",        "replace",
     "move-slots",      "rebalance",     "backup",       "inspect",       "export",
     "metrics",         "recover",       "recover-keys", "stop-majority", "full-disk",
-    "first-password"};
+    "first-password",  "application"};
 
 // These procedures would disturb the clients, or need a cluster without faults. So they wait for
 // the end of the run, and then run in this order.
@@ -44,6 +47,11 @@ constexpr FinalProcedure kFinalProcedures[] = {{"full-disk", FillAndFreeDisk},
                                                {"first-password", IntroducePassword},
                                                {"recover-keys", RecoverLostKeys},
                                                {"recover", RecoverNewCluster}};
+
+// Half of the runs with procedures get one of these before kFinalProcedures.
+constexpr FinalProcedure kFinalChecks[] = {{"application", RunApplication},
+                                           {"damaged-exports", ExportDamagedFolders},
+                                           {"reports", AuditReports}};
 
 // Only the newest backups are restored, since each restore takes virtual time.
 constexpr size_t kBackupsKept = 2;
@@ -103,6 +111,7 @@ void RunExclusive(OperatorDesk& desk, const std::string& name, NodeId node, uint
   }
   if (name == "rebalance") return RebalanceCluster(desk);
   if (name == "inspect") return InspectFolder(desk, member);
+  if (name == "application") return RunApplication(desk);
   if (name == "export") return ExportFolders(desk);
   cluster.judge().Fail(kProceduresEndName, "there is no procedure '" + name + "'");
 }
@@ -222,6 +231,9 @@ void Procedures::RunFinal() {
     }
     for (const TakenBackup& backup : work->backups)
       RunCounted(desk, "restore", [&] { RestoreBackup(desk, backup); });
+    const uint64_t check = desk.Draw("operator's final check").Below(2 * std::size(kFinalChecks));
+    if (work->has_begun && check < std::size(kFinalChecks) && InsistOnHealth(desk))
+      RunCounted(desk, kFinalChecks[check].name, [&] { kFinalChecks[check].run(desk); });
     for (const FinalProcedure& procedure : kFinalProcedures) {
       if (work->requested.contains(procedure.name) && InsistOnHealth(desk))
         RunCounted(desk, procedure.name, [&] { procedure.run(desk); });

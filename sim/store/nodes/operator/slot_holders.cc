@@ -67,6 +67,20 @@ bool SlotHolders::changed() const {
   return std::ranges::any_of(shards, [](const Shard& shard) { return shard.configuration > 0; });
 }
 
+SlotHolders::Groups SlotHolders::GroupsOfFirstShard() const {
+  Groups groups;
+  groups[{}] = SlotSet::All();
+  for (const auto& [node, held] : shards[0].slots) {
+    for (const auto& [nodes, slots] : std::exchange(groups, {})) {
+      std::set<NodeId> more = nodes;
+      more.insert(node);
+      if (!(slots & held).empty()) groups[more] = slots & held;
+      if (!(slots - held).empty()) groups[nodes] = slots - held;
+    }
+  }
+  return groups;
+}
+
 std::optional<SlotHolders> AskSlotHolders(OperatorDesk& desk, std::set<NodeId> also) {
   NodeCluster& cluster = desk.cluster();
   also.insert(cluster.status().settled_members().begin(), cluster.status().settled_members().end());
@@ -86,6 +100,36 @@ std::optional<SlotHolders> AskSlotHolders(OperatorDesk& desk, std::set<NodeId> a
   });
   if (!is_complete) return std::nullopt;
   return holders;
+}
+
+std::optional<SlotHolders> AskSettledSlotHolders(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  const std::optional<SlotHolders> holders = AskSlotHolders(desk);
+  if (!holders.has_value() || !holders->transferring.empty()) return std::nullopt;
+  for (const SlotHolders::Shard& shard : holders->shards) {
+    if (shard.slots != holders->shards[0].slots) return std::nullopt;
+  }
+  std::set<NodeId> members;
+  std::set<size_t> sizes;
+  for (const auto& [nodes, slots] : holders->GroupsOfFirstShard()) {
+    if (CountZones(cluster, nodes) < nodes.size()) return std::nullopt;
+    members.insert(nodes.begin(), nodes.end());
+    sizes.insert(nodes.size());
+  }
+  // A move in a group of five begins with a removal.
+  const bool lacks_fifth = sizes.contains(4) && sizes.contains(5);
+  return lacks_fifth || members != cluster.status().settled_members() ? std::nullopt : holders;
+}
+
+size_t CountZones(const NodeCluster& cluster, const std::set<NodeId>& nodes) {
+  std::set<std::string> zones;
+  for (const NodeId node : nodes) zones.insert(cluster.ZoneOf(node));
+  return HasZones(cluster.world()) ? zones.size() : nodes.size();
+}
+
+size_t CountAmong(const std::set<NodeId>& group, const std::set<NodeId>& nodes) {
+  return static_cast<size_t>(
+      std::ranges::count_if(group, [&](NodeId node) { return nodes.contains(node); }));
 }
 
 }  // namespace paxosstore::sim

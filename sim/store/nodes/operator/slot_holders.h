@@ -30,11 +30,23 @@ struct SlotHolders {
   std::vector<NodeId> HoldersOf(uint32_t slot) const;
   // Returns true if the members or the slots of some shard have ever changed.
   bool changed() const;
+  // Returns the slots of the first shard, by the nodes that hold them.
+  using Groups = std::map<std::set<NodeId>, SlotSet>;
+  Groups GroupsOfFirstShard() const;
 };
 
 // Asks the nodes, and repeats this as Insist does until all settled members and all of `also`
 // answer. Returns nullopt if the run has failed.
 std::optional<SlotHolders> AskSlotHolders(OperatorDesk& desk, std::set<NodeId> also = {});
+
+// Like AskSlotHolders, but also returns nullopt if a change is unfinished. In a result, all shards
+// have the same groups.
+std::optional<SlotHolders> AskSettledSlotHolders(OperatorDesk& desk);
+
+// Returns the number of zones in which `nodes` lie. A node without a zone counts as one.
+size_t CountZones(const NodeCluster& cluster, const std::set<NodeId>& nodes);
+// Returns how many nodes of `group` are in `nodes`.
+size_t CountAmong(const std::set<NodeId>& group, const std::set<NodeId>& nodes);
 
 }  // namespace paxosstore::sim
 

@@ -1,0 +1,268 @@
+#include "sim/store/nodes/operator/damaged_exports.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "absl/strings/match.h"
+#include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
+#include "sim/store/nodes/operator/application.h"
+#include "sim/store/nodes/operator/procedure_steps.h"
+#include "sim/store/nodes/operator/slot_holders.h"
+
+namespace paxosstore::sim {
+namespace {
+
+class ExportTrial {
+ public:
+  ExportTrial(OperatorDesk& desk, SlotHolders::Groups groups)
+      : desk_(desk), groups_(std::move(groups)) {}
+
+  // Returns false if the outcome of a write is not known.
+  bool Write(StoreClient& client) {
+    for (int round = 0; round < kRounds; ++round) {
+      if (round == kRounds / 2) old_ = CopyFolders();
+      // The engines get time to store the elements, after which the log does not keep them.
+      if (round % 3 == 2) desk_.Sleep(random_.Between({}, Milliseconds(600)));
+      for (size_t object = 0; object < std::size(kObjects); ++object) {
+        const absl::StatusOr<model::Reply> reply = client.DoAll(NextWrites(object, round));
+        if (!reply.ok() || reply->items.empty() ||
+            std::ranges::count(reply->items, model::Reply::Kind::kError, &model::Reply::kind) > 0)
+          return false;
+      }
+    }
+    new_ = CopyFolders();
+    return true;
+  }
+
+  // Exports intact directories of random nodes, and old copies of some of them.
+  void ExportSubset() {
+    Folders folders;
+    std::set<NodeId> nodes;
+    const NodeId certain = DrawMember(desk_);
+    for (const auto& [node, files] : new_) {
+      if (node != certain && random_.Below(2) == 0) continue;
+      nodes.insert(node);
+      folders.push_back(files);
+      if (random_.Below(2) == 0) folders.push_back(old_.at(node));
+    }
+    bool has_majority = true, has_all_slots = true;
+    for (const auto& [group, slots] : groups_) {
+      has_majority &= 2 * CountAmong(group, nodes) > group.size();
+      has_all_slots &= CountAmong(group, nodes) > 0;
+    }
+    const bool allows_minority = random_.Below(3) == 0;
+    // The directory of a node that has lost its logs, or all files of its shards, does not count.
+    const char* const lost = random_.Below(2) == 0 ? "/log-" : "/";
+    for (const auto& [node, files] : new_) {
+      if (allows_minority || nodes.contains(node) || random_.Below(2) == 0) continue;
+      std::erase_if(folders.emplace_back(files), [&](const auto& file) {
+        return absl::StrContains(file.first, lost) && !file.first.ends_with('/');
+      });
+    }
+    Export(folders, allows_minority, "the directories of some nodes");
+    Require((outcome_.code != 2) == (allows_minority ? has_all_slots : has_majority),
+            "has a wrong exit code");
+    if (has_majority) JudgeElements({});
+  }
+
+  // Exports all directories and a further one, which cannot belong with them.
+  void ExportWithWrongFolder() {
+    Folders folders = AllOf(new_);
+    FileTree wrong = folders.front();
+    const std::vector<std::pair<std::string, std::string>> edits = {{"cluster '", "cluster 'other"},
+                                                                    {", shards ", " 99, shards "},
+                                                                    {"shards ", "shards 1"},
+                                                                    {"format ", "format 9"}};
+    const uint64_t way = random_.Below(edits.size() + 3);
+    const bool is_anonymous = way == edits.size();
+    if (way < edits.size()) {
+      wrong["IDENTITY"] = absl::StrReplaceAll(wrong["IDENTITY"], std::vector{edits[way]});
+    } else if (is_anonymous) {
+      wrong.erase("IDENTITY");
+    } else {
+      wrong = way == edits.size() + 1 ? FileTree() : FileTree{{"notes", ""}};
+    }
+    const std::string occasion = "directories of which one has " +
+                                 (wrong.contains("IDENTITY") ? wrong["IDENTITY"] : "no IDENTITY");
+    folders.push_back(std::move(wrong));
+    Export(folders, /*allows_minority=*/true, occasion);
+    Require(outcome_.code == (is_anonymous ? 1 : 2), "has a wrong exit code");
+    if (is_anonymous) JudgeElements({});
+  }
+
+  // Exports all directories, after the same damage to each of them or to all but a majority.
+  void ExportDamaged() {
+    const Element& victim = elements_[random_.Below(elements_.size())];
+    const bool loses_engines = random_.Below(2) == 0, hits_log = random_.Below(3) != 0;
+    const bool hits_all = new_.size() < 3 || random_.Below(4) != 0, has_old = random_.Below(2) == 0;
+    const auto is_of_engine = [](const auto& file) {
+      return absl::StrContains(file.first, "/lsm-") || absl::StrContains(file.first, "/bitcask-") ||
+             absl::StrContains(file.first, "/md-");
+    };
+    Folders folders = AllOf(new_);
+    for (FileTree& files : std::span(folders).first(hits_all ? folders.size() : 1)) {
+      if (loses_engines) std::erase_if(files, is_of_engine);
+      for (auto& file : files) {
+        if (hits_log || is_of_engine(file))
+          absl::StrReplaceAll({{victim.value, "<rotten" + victim.value.substr(7)}}, &file.second);
+      }
+    }
+    if (has_old) std::ranges::move(AllOf(old_), std::back_inserter(folders));
+    Export(folders, /*allows_minority=*/true,
+           absl::StrCat(hits_all ? "directories" : "one directory", " with damage at ",
+                        victim.value, hits_log ? " in the log" : "",
+                        loses_engines ? ", without engines" : "", has_old ? ", and old ones" : ""));
+    Require(outcome_.code != 2, "fails");
+    Require(!absl::StrContains(outcome_.output, "<rotten"), "has a damaged value");
+    JudgeElements({.has_damaged_logs = hits_all && hits_log,
+                   .has_damaged_tail = hits_all && hits_log && victim.added >= kRounds - 2,
+                   .has_damaged_engines = hits_all,
+                   .has_no_engines = loses_engines,
+                   .has_old = has_old});
+  }
+
+ private:
+  using Folders = std::vector<FileTree>;
+  static constexpr int kRounds = 8;
+  static constexpr size_t kHash = 0, kList = 1, kTag = 2;
+  static constexpr const char* kObjects[] = {"op:export:hash", "op:export:list", "op:export:tag"};
+
+  struct Element {
+    size_t object;
+    std::string name, value;       // Padding follows the value in the store.
+    int added, removed = kRounds;  // the rounds; kRounds if the element stays
+  };
+  struct Sources {
+    bool has_damaged_logs = false;
+    bool has_damaged_tail = false;  // Damage at the end of a log looks like an unfinished write.
+    bool has_damaged_engines = false, has_no_engines = false;
+    bool has_old = false;  // whether intact old copies are among them
+  };
+
+  // Returns commands that add an element, and sometimes remove the oldest one.
+  std::vector<StoreClient::Words> NextWrites(size_t object, int round) {
+    const std::string key = kObjects[object];
+    const std::string name = absl::StrCat("{", key, "}", random_.Below(10), round);
+    std::string value = absl::StrCat("<export:", object, ":", round, ">");
+    elements_.push_back({object, name, value, round});
+    value.append(random_.Below(200), '.');
+    Element& oldest = *std::ranges::find_if(elements_, [&](const Element& one) {
+      return one.object == object && one.removed == kRounds;
+    });
+    std::vector<StoreClient::Words> commands = {{"SET", name, value}, {"DEL", oldest.name}};
+    if (object == kHash) commands = {{"HSET", key, name, value}, {"HDEL", key, oldest.name}};
+    if (object == kList) commands = {{"RPUSH", key, value}, {"LTRIM", key, "1", "-1"}};
+    if (round < 2 || random_.Below(3) != 0) return {commands[0]};
+    oldest.removed = round;
+    return commands;
+  }
+
+  std::map<NodeId, FileTree> CopyFolders() {
+    std::map<NodeId, FileTree> folders;
+    for (const NodeId node : cluster_.status().settled_members())
+      folders[node] = cluster_.computer(node).ReadTree(kDataDirectory);
+    return folders;
+  }
+
+  static Folders AllOf(const std::map<NodeId, FileTree>& by_node) {
+    Folders folders;
+    for (const auto& [node, files] : by_node) folders.push_back(files);
+    return folders;
+  }
+
+  // Runs `export` on `folders` in a random order.
+  void Export(Folders& folders, bool allows_minority, std::string occasion) {
+    OperatorDesk::Invocation invocation{{"export"}};
+    if (allows_minority) invocation.arguments.emplace_back("--allow-minority");
+    for (size_t i = 0; i < folders.size(); ++i) {
+      std::swap(folders[i], folders[i + random_.Below(folders.size() - i)]);
+      invocation.arguments.push_back(WorkPath(std::to_string(i)));
+      for (auto& [path, contents] : folders[i])
+        invocation.files[absl::StrCat(i, "/", path)] = std::move(contents);
+    }
+    outcome_ = desk_.Run(invocation);
+    occasion_ = std::move(occasion);
+    cluster_.tally(kCopiesAreCompleteName + std::string(": exports")).Judged();
+  }
+
+  void Require(bool holds, const std::string& otherwise) {
+    if (holds) return;
+    cluster_.judge().Fail(kCopiesAreCompleteName,
+                          "`export` of " + occasion_ + " " + otherwise + ": " +
+                              Describe(ProcessEnd{outcome_.code, "", outcome_.errors}));
+  }
+
+  void JudgeElements(const Sources& sources) {
+    for (size_t object = 0; object < std::size(kObjects); ++object) {
+      const std::string key = kObjects[object];
+      const bool is_reported = absl::StrContains(outcome_.errors, key + ": no copy is complete");
+      Require(!is_reported || outcome_.code == 1, "has a wrong exit code");
+      // Old directories are complete as of their time, so they hide that newer logs have lost data.
+      const bool is_exact = sources.has_damaged_logs ? outcome_.code == 0 && !sources.has_old &&
+                                                           !sources.has_damaged_tail
+                                                     : !is_reported;
+      Require(is_exact || sources.has_damaged_engines, "reports losses of " + key);
+      int found = 0, live = 0;
+      for (const Element& element : elements_) {
+        if (element.object != object) continue;
+        const bool is_found = absl::StrContains(outcome_.output, element.value);
+        const bool is_live = element.removed == kRounds;
+        const int changed = is_live ? element.added : element.removed;
+        // The old directories may hold their last write only as a vote, which a salvage ignores.
+        const bool is_recorded = (sources.has_old && changed < kRounds / 2 - 1) ||
+                                 (changed == kRounds - 1 && !sources.has_damaged_tail);
+        // A damaged engine may have lost a deletion, but a list knows where it ends.
+        const bool has_survived = is_exact ||
+                                  (is_recorded && (is_live || sources.has_no_engines)) ||
+                                  (object == kList && !is_live && !sources.has_damaged_logs);
+        Require(!has_survived || is_found == is_live,
+                (is_live ? "lacks " : "has the deleted ") + element.value);
+        found += is_found;
+        live += is_live;
+      }
+      if (sources.has_damaged_logs || (object == kTag && found >= live)) continue;
+      const std::string loss =
+          object == kTag ? absl::StrCat(key, ": at least ", live - found, " keys")
+                         : absl::StrCat(key, " has ", found, " elements instead of ", live);
+      Require(absl::StrContains(outcome_.errors, loss) == (found != live),
+              "is wrong about '" + loss + "'");
+    }
+  }
+
+  OperatorDesk& desk_;
+  NodeCluster& cluster_ = desk_.cluster();
+  const SlotHolders::Groups groups_;
+  RandomStream random_ = desk_.Draw("operator's damaged exports");
+  std::vector<Element> elements_;
+  std::map<NodeId, FileTree> old_, new_;  // copies after half and after all of the writes
+  OperatorDesk::Outcome outcome_;         // the outcome of the last export
+  std::string occasion_;                  // a description of its directories
+};
+
+}  // namespace
+
+void ExportDamagedFolders(OperatorDesk& desk) {
+  NodeCluster& cluster = desk.cluster();
+  const std::set<NodeId>& members = cluster.status().settled_members();
+  // The trial has to know all damage, and copying the files of many nodes takes long.
+  const auto is_damaged = [&](NodeId node) {
+    return cluster.computer(node).disk_model().damaged();
+  };
+  if (members.size() > 6 || std::ranges::any_of(members, is_damaged)) return;
+  const std::optional<SlotHolders> holders = AskSettledSlotHolders(desk);
+  if (!holders.has_value()) return;
+  ExportTrial trial(desk, holders->GroupsOfFirstShard());
+  WithClientOptions(desk, [&](System& system, const StoreClientOptions& options) {
+    if (StoreClient client(system, options); !trial.Write(client)) return;
+    for (int exports = 0; exports < 2; ++exports) trial.ExportSubset();
+    trial.ExportWithWrongFolder();
+    for (int exports = 0; exports < 5; ++exports) trial.ExportDamaged();
+  });
+}
+
+}  // namespace paxosstore::sim
