@@ -65,6 +65,7 @@ class Application {
       options.nodes.insert(options.nodes.begin(), {options.nodes[0].host, 1});
     const bool is_impatient = latency_ > Duration() && random_.Below(2) == 0;
     if (is_impatient) {
+      if (random_.Below(4) == 0) options.nodes.resize(1);
       options.timeout = random_.Between(latency_ / 4, latency_);
       options.attempts_max = static_cast<uint32_t>(1 + random_.Below(5));
     }

@@ -11,13 +11,16 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr char kBackupFile[] = "keys.backup";
+constexpr uint32_t kFirstFormatWithBackups = 13;
 
 }  // namespace
 
 std::optional<TakenBackup> TakeBackup(OperatorDesk& desk, bool is_quiet) {
   NodeCluster& cluster = desk.cluster();
   const auto is_old = [&](NodeId node) { return PlaysOldVersion(cluster, node); };
-  if (std::ranges::any_of(cluster.nodes(), is_old)) return std::nullopt;
+  if (cluster.world().old_data_format < kFirstFormatWithBackups &&
+      std::ranges::any_of(cluster.nodes(), is_old))
+    return std::nullopt;
   const Instant start = cluster.now();
   RandomStream random = desk.Draw("operator's backup");
   // A page of a backup has 256 objects of one shard.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/machine_setup.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
@@ -84,6 +85,83 @@ void RunTogether(OperatorDesk& desk, OperatorDesk::Invocation first,
   desk.WaitUntil([&has_ended] { return has_ended; }, paxsim::kForever);
 }
 
+// Cuts `node` off from its peers, but not from paxosctl, from the moment at which it learns of the
+// newest configuration until a running command has set `outcome`.
+void IsolateReceiver(OperatorDesk& desk, NodeId node,
+                     const std::optional<OperatorDesk::Outcome>& outcome) {
+  NodeCluster& cluster = desk.cluster();
+  const ConfigurationId id = cluster.replicas().ConfigurationOf(ShardId());
+  const uint64_t starts = cluster.computer(node).starts();
+  const auto count_replicas = [&] {
+    size_t replicas = 0;
+    for (const SlotGroup& group : cluster.replicas().NewestOf(ShardId()).AllGroups())
+      replicas += group.nodes.size() * group.slots.size();
+    return replicas;
+  };
+  const size_t before = count_replicas();
+  const auto is_transferring = [&] {
+    const ObservedReplica& replica = cluster.replicas().replica(node, ShardId());
+    if (replica.shard() == nullptr || cluster.computer(node).starts() != starts) return false;
+    const Generations known = replica.generations();
+    return known.configuration.id == id && known.taken_over < id;
+  };
+  const auto set_blocked = [&](bool blocked) {
+    desk.Act([&] {
+      for (const NodeId peer : cluster.nodes()) {
+        if (peer != node) cluster.network().SetBlocked(peer, node, blocked);
+      }
+    });
+  };
+  desk.WaitUntil([&] { return outcome.has_value() || is_transferring(); }, paxsim::kForever);
+  set_blocked(true);
+  desk.WaitUntil([&] { return outcome.has_value(); }, paxsim::kForever);
+  if ((outcome->code == 0 || count_replicas() < before) && is_transferring()) {
+    cluster.judge().Fail(kCommandsDoWhatTheySayName,
+                         "a change has not awaited the state transfer of node " + ToString(node));
+  }
+  set_blocked(false);
+}
+
+// Kills or isolates a receiver as soon as it has got slots, so that its state transfer cannot
+// finish.
+void RunWithDeadReceiver(OperatorDesk& desk, const ClusterChange& change) {
+  NodeCluster& cluster = desk.cluster();
+  const NodeId node = *change.receivers.begin();
+  const auto newest = [&]() -> const Configuration& {
+    return cluster.replicas().NewestOf(ShardId());
+  };
+  const auto count_slots = [&](size_t replicas_max) {
+    uint32_t slots = 0;
+    for (const SlotGroup& group : newest().AllGroups())
+      slots += group.Has(node) && group.nodes.size() <= replicas_max ? group.slots.size() : 0;
+    return slots;
+  };
+  const auto run = [&] { return desk.Run(InvocationOf(desk, change, {"--timeout", "1"})); };
+  const uint32_t before = count_slots(5);
+  std::optional<OperatorDesk::Outcome> outcome;
+  const std::unique_ptr<Thread> mover = desk.system().StartThread([&] { outcome = run(); });
+  while (count_slots(5) <= before) {
+    const ConfigurationId seen = newest().id;
+    desk.WaitUntil([&] { return outcome.has_value() || newest().id != seen; }, paxsim::kForever);
+    if (outcome.has_value()) return;
+  }
+  cluster.status().Disturb();
+  if (desk.Draw("operator's lost receiver").Below(2) == 0)
+    return IsolateReceiver(desk, node, outcome);
+  Computer::Command command = DisableNode(cluster, node);
+  desk.Act([&] { cluster.KillProcess(node); });
+  desk.WaitUntil([&] { return outcome.has_value(); }, paxsim::kForever);
+  // A later run knows that the node may lack data only while the slots have an extra replica.
+  if (outcome->code != 0 && change.receivers.size() <= 3 && count_slots(4) == count_slots(5))
+    outcome = run();
+  if (outcome->code == 0) {
+    cluster.judge().Fail(kCommandsDoWhatTheySayName, change.Name() + " exited with 0, but node " +
+                                                         ToString(node) +
+                                                         " died before its state transfer");
+  }
+  EnableNode(desk, node, std::move(command));
+}
+
 // Half of the time, runs the command in a way that may leave its work unfinished, and returns true.
 bool RunCarelessly(OperatorDesk& desk, const ClusterChange& change) {
   RandomStream random = desk.Draw("operator's carelessness");
@@ -92,6 +170,10 @@ bool RunCarelessly(OperatorDesk& desk, const ClusterChange& change) {
   if (way == 3) {
     const OperatorDesk::Invocation second = InvocationOf(desk, change, {"--timeout", "1"});
     RunTogether(desk, InvocationOf(desk, change, {"--timeout", "1"}), second);
+    return true;
+  }
+  if (way == 4 && !change.receivers.empty()) {
+    RunWithDeadReceiver(desk, change);
     return true;
   }
   for (uint64_t runs = 1 + random.Below(3); runs > 0; --runs) {

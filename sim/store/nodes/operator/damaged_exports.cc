@@ -11,6 +11,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_replace.h"
 #include "sim/store/nodes/operator/application.h"
+#include "sim/store/nodes/operator/data_folders.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/slot_holders.h"
 
@@ -100,15 +101,11 @@ class ExportTrial {
     const Element& victim = elements_[random_.Below(elements_.size())];
     const bool loses_engines = random_.Below(2) == 0, hits_log = random_.Below(3) != 0;
     const bool hits_all = new_.size() < 3 || random_.Below(4) != 0, has_old = random_.Below(2) == 0;
-    const auto is_of_engine = [](const auto& file) {
-      return absl::StrContains(file.first, "/lsm-") || absl::StrContains(file.first, "/bitcask-") ||
-             absl::StrContains(file.first, "/md-");
-    };
     Folders folders = AllOf(new_);
     for (FileTree& files : std::span(folders).first(hits_all ? folders.size() : 1)) {
-      if (loses_engines) std::erase_if(files, is_of_engine);
+      if (loses_engines) std::erase_if(files, IsFileOfEngine);
       for (auto& file : files) {
-        if (hits_log || is_of_engine(file))
+        if (hits_log || IsFileOfEngine(file))
           absl::StrReplaceAll({{victim.value, "<rotten" + victim.value.substr(7)}}, &file.second);
       }
     }

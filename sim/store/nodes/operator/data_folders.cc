@@ -138,6 +138,12 @@ FileTree RecoveredFolder(NodeCluster& cluster, NodeId node, const FileTree& comp
 
 }  // namespace
 
+bool IsFileOfEngine(const FileTree::value_type& file) {
+  constexpr const char* kPrefixes[] = {"/lsm-", "/bitcask-", "/md-"};
+  return std::ranges::any_of(
+      kPrefixes, [&](const char* prefix) { return file.first.find(prefix) != std::string::npos; });
+}
+
 void InspectFolder(OperatorDesk& desk, NodeId node) {
   NodeCluster& cluster = desk.cluster();
   if (!cluster.status().IsSettledMember(node)) return;
@@ -270,10 +276,8 @@ void RecoverNewCluster(OperatorDesk& desk) {
                   {"recover", "--nodes", absl::StrJoin(ids, ","), "--cluster", file.cluster, "--to",
                    WorkPath("new"), "--yes"},
                   sources);
-  // A single source may also have lost the files of an engine.
-  if (!has_majority && random.Below(2) == 0)
-    std::erase_if(recover.files,
-                  [](const auto& one) { return one.first.find("/lsm-") != std::string::npos; });
+  // A single source may also have lost the files of its engines.
+  if (!has_majority && random.Below(4) != 0) std::erase_if(recover.files, IsFileOfEngine);
   const OperatorDesk::Outcome outcome = RunWithIoErrors(desk, recover);
   // The exit code 1 says that a directory is damaged or lacks the newest elements of an object.
   if (outcome.code != 0 && !(outcome.code == 1 && may_be_incomplete))

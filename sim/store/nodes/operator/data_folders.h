@@ -7,6 +7,9 @@
 
 namespace paxosstore::sim {
 
+// Returns true if `file` of a data directory belongs to a storage engine.
+bool IsFileOfEngine(const FileTree::value_type& file);
+
 // Runs `log verify`, `log dump` and `engine stats` on a snapshot of the node's directory.
 void InspectFolder(OperatorDesk& desk, NodeId node);
 // Runs `export` on snapshots of the directories of a majority, of which one may be stale.

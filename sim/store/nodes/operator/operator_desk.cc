@@ -84,6 +84,7 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
       machine->WriteTree(kConfigDirectory, {{kCaFile, kBothCas}});
       command.environment["PAXOSCTL_CACERT"] = std::string(kConfigDirectory) + "/" + kCaFile;
     }
+    if (!invocation.has_credentials) command.environment.clear();
     machine->set_command(std::move(command));
     IoErrors& errors = cluster_->io_errors(machine->id()) = {};
     if (const auto& error = invocation.io_error) errors.Arm(error->first, error->second);

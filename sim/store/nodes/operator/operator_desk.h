@@ -31,6 +31,8 @@ class OperatorDesk {
     std::optional<Duration> suspend_after = std::nullopt;
     // If set, these are the arguments of IoErrors::Arm for the process.
     std::optional<std::pair<IoCall, uint64_t>> io_error = std::nullopt;
+    // If false, the command gets neither the password nor the certificate authorities.
+    bool has_credentials = true;
   };
   struct Outcome : ProcessEnd {
     FileTree files;                // the contents of kWorkDirectory afterwards

@@ -65,6 +65,11 @@ bool TryProtectedMode(OperatorDesk& desk) {
   const std::string open = computer.ReadTree(kConfigDirectory)[kConfigFile];
   restart_with(absl::StrReplaceAll(open, {{"protected_mode: false", ""}}));
   Insist(desk, "reach node " + ToString(node), [&] { return JudgeProtectedMode(desk, node); });
+  Insist(desk, "see the protected mode in `health`", [&] {
+    const OperatorDesk::Outcome health = RunHealth(desk);
+    const bool is_seen = health.output.find("not asked: DENIED") != std::string::npos;
+    return is_seen ? absl::OkStatus() : absl::UnknownError(Describe(health));
+  });
   restart_with(open);
   return InsistOnHealth(desk);
 }

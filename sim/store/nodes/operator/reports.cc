@@ -43,6 +43,9 @@ class ReportAudit {
   void Run() {
     if (random_.Below(2) == 0) idle_ = JoinUnusedNode(desk_);
     JudgeReports();
+    const ServerSettings& server = cluster_.options().server;
+    if (!server.password.empty() || server.tls == "required")
+      Await([&] { return FindFlawInRefusal(); });
     if (members_.size() < 3) return;
     for (int plans = 0; plans < 3; ++plans) PlanRandomMove();
     PlanRemoval();
@@ -124,11 +127,22 @@ class ReportAudit {
     return is_right ? "" : "`health` ends with " + Describe(health);
   }
 
+  // A node that refuses paxosctl must not be reported as down.
+  std::string FindFlawInRefusal() {
+    const OperatorDesk::Outcome health =
+        desk_.Run({.arguments = {"health", WorkPath(kConfigFile)},
+                   .files = ToolFilesOf(cluster_, DrawMember(desk_)).files,
+                   .has_credentials = false});
+    const bool is_right = health.code == 2 && absl::StrContains(health.output, "not asked: ");
+    return is_right ? "" : "`health` without credentials ends with " + Describe(health);
+  }
+
   std::string FindFlawInStatus() {
     const OperatorDesk::Outcome status =
         desk_.Run({{"cluster", "status", DrawMemberAddress(desk_)}});
     std::map<NodeId, std::string> rows = RowsOfNodes(status.output);
-    bool is_right = status.code == int{!down_.empty()} && (!idle_ || rows.contains(*idle_)) &&
+    bool is_right = status.code == int{!down_.empty()} &&
+                    (!idle_ || rows.contains(*idle_) == down_.empty()) &&
                     holders_.removed.empty() !=
                         absl::StrContains(status.output, "removed: " + IdsOf(holders_.removed));
     for (const NodeId node : members_) {
@@ -140,9 +154,12 @@ class ReportAudit {
     return is_right ? "" : "`cluster status` ends with " + Describe(status);
   }
 
+  std::string AskStopCheck(NodeId asked) {
+    return HttpGet(desk_, {cluster_.status().AddressOf(asked).address, kMetricsPort}, "/stopz");
+  }
+
   std::string FindFlawInStopCheck(NodeId asked) {
-    const std::string page =
-        HttpGet(desk_, {cluster_.status().AddressOf(asked).address, kMetricsPort}, "/stopz");
+    const std::string page = AskStopCheck(asked);
     bool is_right = page.starts_with(down_.empty() ? "HTTP/1.1 200" : "HTTP/1.1 503");
     for (const NodeId node : members_)
       is_right &=
@@ -182,11 +199,30 @@ class ReportAudit {
     AwaitCode(2, "add", {kMalformed[random_.Below(std::size(kMalformed))], "--dry-run"});
   }
 
+  // Sends two overlapping requests for /stopz while `silent` is still connected.
+  void AskBesideSilentNode(NodeId silent) {
+    const NodeId asked = silent == *members_.begin() ? *members_.rbegin() : *members_.begin();
+    int answers = 0;
+    const auto ask = [&] {
+      const std::string page = AskStopCheck(asked);
+      if (!page.starts_with("HTTP/1.1 503"))
+        cluster_.judge().Fail(kHealthIsTrueName, "beside a paused node, /stopz answers " + page);
+      ++answers;
+    };
+    desk_.Act([&] { cluster_.Pause(silent); });
+    const std::unique_ptr<Thread> second = desk_.system().StartThread(ask);
+    ask();
+    desk_.WaitUntil([&] { return answers == 2; }, paxsim::kForever);
+    desk_.Act([&] { cluster_.Resume(silent); });
+  }
+
   void StopMembers() {
     down_ = DrawMembers(std::min<size_t>(members_.size() - 1, 3));
+    if (random_.Below(4) == 0) AskBesideSilentNode(*down_.begin());
     std::map<NodeId, Computer::Command> commands;
     desk_.Act([&] {
-      for (const NodeId node : down_) {
+      for (const NodeId node : cluster_.nodes()) {
+        if (!down_.contains(node) && node != idle_) continue;
         commands[node] = DisableNode(cluster_, node);
         cluster_.KillProcess(node);
       }
@@ -225,7 +261,7 @@ class ReportAudit {
   const std::set<NodeId> members_ = cluster_.status().settled_members();
   RandomStream random_ = desk_.Draw("operator's audit of reports");
   const bool asks_by_address_ = random_.Below(2) == 0;
-  std::optional<NodeId> idle_;  // a node that runs, and holds no slots
+  std::optional<NodeId> idle_;  // a node without slots, which stops together with `down_`
   std::set<NodeId> down_;
 };
 
