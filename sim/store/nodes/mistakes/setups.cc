@@ -198,7 +198,9 @@ void DrawSetupNodes(RandomStream& random, NodeSetup& setup) {
     zones[i % zones.size()].insert(ids[i]);
     std::string more = ids[i] == 1 ? absl::StrCat("metrics_port: ", kMetricsPort) : "";
     if (names_zones) absl::StrAppend(&more, " zone: 'z", i % zones.size(), "'");
-    if (!lists_members || ids[i] != 2) nodes.push_back(SetupNode(ids[i], more));
+    const bool is_remote = ids[i] == 3 && setup.parts.contains(kSecretFile);
+    if (!lists_members || ids[i] != 2)
+      nodes.push_back(SetupNode(ids[i], more, is_remote ? kThirdHost : "127.0.0.1"));
   }
   std::ranges::sort(zones);
   for (const std::set<uint32_t>& zone : zones)
@@ -239,13 +241,13 @@ NodeSetup DrawSetup(RandomStream& random) {
        {"shards", absl::StrCat(": ", setup.shards)},
        {"resp", "{ listen: '0.0.0.0' protected_mode: false }"},
        {"peers", "{ listen: '0.0.0.0' }"}});
-  DrawSetupNodes(random, setup);
   setup.keys = {kFirstSpareKey, kSecondSpareKey};
   setup.keys.resize(random.Below(3));
   setup.accepts_unproven = random.Below(3) == 2;
   for (const std::string& key : setup.keys)
     setup.parts[kSecretFile] += "# a key\n\n " + key + "\r\n";
   if (setup.accepts_unproven) setup.parts[kSecretFile] += "unproven";
+  DrawSetupNodes(random, setup);
   if (random.Below(2) == 0) return setup;
   setup.client_tls = kModes[random.Below(3)];
   setup.peer_tls = kModes[random.Below(3)];

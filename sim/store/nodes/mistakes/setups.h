@@ -13,6 +13,9 @@ namespace paxosstore::sim {
 
 // A host name that the caller must map to a loopback address.
 inline constexpr char kLoopbackName[] = "own-name";
+// In a setup with a secret file, node 3 has this host name and port.
+inline constexpr char kThirdHost[] = "third-node";
+inline constexpr uint16_t kThirdPeerPort = kPeerPort + 6;
 
 // The setup of node 1 of the cluster "spare".
 struct NodeSetup {
@@ -24,7 +27,7 @@ struct NodeSetup {
   // A name with a dot is that of a file. Any other name is that of a field of the configuration,
   // and has the text that follows it there. A part with an empty text is left out.
   std::map<std::string, std::string> parts;
-  std::string public_file;  // The name is empty unless all users can read one of the files.
+  std::string public_file;  // the name of a file that all users can read, or empty
   std::string cause;  // The error message must contain this text, which is empty for a valid setup.
 
   // The other members describe the result of DrawSetup.
@@ -35,7 +38,7 @@ struct NodeSetup {
   std::string client_tls = "off", peer_tls = "off";
 };
 
-// Returns a valid setup in which the node listens at the usual ports, and reaches no other node.
+// Returns a valid setup in which the node listens at the usual ports.
 NodeSetup DrawSetup(RandomStream& random);
 // Replaces a few parts of a result of DrawSetup by wrong or unusual ones.
 void VarySetup(RandomStream& random, NodeSetup* setup);

@@ -66,6 +66,10 @@ class SpareNode {
     desk_.Act([this] {
       machine_ = &cluster_.AddComputer("spare");
       cluster_.addresses().SetName(kLoopbackName, {"127.0.1.1"});
+      // The first address of this name refuses connections, or is silent.
+      cluster_.addresses().SetName(kThirdHost,
+                                   {random_.Below(4) == 3 ? "10.255.255.1" : "127.0.0.1",
+                                    cluster_.addresses().AddressOf(desk_.machine())});
     });
   }
 
@@ -102,6 +106,7 @@ class SpareNode {
     // The valid ids, ports and numbers of shards depend on each other.
     if (words.end() - between < 4 || path.size() == 1 || part == "nodes") return;
     check(between[random_.Below(2) == 0 ? 1 : 3], true);
+    if (!is_text) check(absl::StrCat(std::stoull(between[3]) + 1), false);
     if (between[1] != "0") check("0", false);
   }
 
@@ -169,11 +174,18 @@ class SpareNode {
     StartOn(data);
     desk_.WaitUntil([this] { return run_->listens || !machine_->busy(); }, kEndsWithin);
     if (machine_->busy()) VisitAsStrangers(desk_, *machine_, setup_, random_);
+    const bool is_idle = machine_->serves() && !data.contains("SINGLE_OBJECTS");
+    for (int wait = 0; setup_.members.size() == 1 && wait <= 50; ++wait) {
+      if (absl::StrContains(machine_->ReadTree(kDataDirectory)["shard-0/OWNER"], "founding")) break;
+      Require(wait < 50, "a single node records no bootstrap id");
+      desk_.Sleep(Milliseconds(100));
+    }
     desk_.Act([this] {
       machine_->Send(random_.Below(2) == 0 ? Signal::kTerminate : Signal::kInterrupt);
     });
-    Require(!absl::StrContains(Finish(0).errors, '\a'),
-            "the node logs a stranger's control characters");
+    const std::string log = Finish(0).errors;
+    Require(!absl::StrContains(log, '\a'), "the node logs a stranger's control characters");
+    Require(!is_idle || absl::StrContains(log, " stopped\n"), "an idle node does not stop cleanly");
     FileTree left = machine_->ReadTree(kDataDirectory);
     Require(left["IDENTITY"].starts_with(IdentityOfSetup(setup_)) && left.contains("STARTED"),
             "IDENTITY or STARTED is wrong: " + left["IDENTITY"]);
@@ -263,13 +275,13 @@ class SpareNode {
 
 void TrySpareNode(OperatorDesk& desk) {
   const uint64_t choice = desk.Draw("use of the spare node").Below(16);
-  if (choice == 0) return;
+  if (choice == 0) return;  // This lets shrinking remove the spare node.
   SpareNode node(&desk);
   for (int i = 0; i < 3; ++i) node.CheckVariant();
   for (int i = 0; i < 2; ++i) node.CheckRange();
   node.StartOnWrongDirectory();
   if (choice == 1) node.CheckGeneratedFiles();
-  if (choice >= 11) node.Serve();
+  if (choice >= 11) node.Serve();  // Serving is expensive, so a third of the runs do it.
 }
 
 }  // namespace paxosstore::sim

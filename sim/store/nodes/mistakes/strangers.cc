@@ -35,14 +35,12 @@ constexpr Duration kReactsWithin = Seconds(1);
 class RawConnection {
  public:
   RawConnection(EventLoop* loop, const Endpoint& to) : loop_(*loop) {
-    connecting_ =
-        loop_.streams().Connect(to, [this](absl::StatusOr<std::unique_ptr<Stream>> stream) {
-          is_closed = !stream.ok();
-          loop_.Stop();
-          if (is_closed) return;
-          stream_ = *std::move(stream);
-          Read();
-        });
+    connecting_ = loop_.streams().Connect(to, std::bind_front(&RawConnection::OnOpen, this));
+  }
+  // Accepts one connection.
+  RawConnection(EventLoop* loop, uint16_t port)
+      : loop_(*loop), listener_(loop->streams().Listen("0.0.0.0", port).value()) {
+    listener_->Accept(std::bind_front(&RawConnection::OnOpen, this));
   }
 
   void Send(std::string_view bytes) {
@@ -79,6 +77,14 @@ class RawConnection {
   bool is_closed = false;
 
  private:
+  void OnOpen(absl::StatusOr<std::unique_ptr<Stream>> stream) {
+    is_closed = !stream.ok();
+    loop_.Stop();
+    if (is_closed) return;
+    stream_ = *std::move(stream);
+    Read();
+  }
+
   void Read() {
     stream_->Read(buffer_, [this](absl::StatusOr<size_t> size) {
       received.append(buffer_.data(), size.value_or(0));
@@ -92,6 +98,7 @@ class RawConnection {
   std::vector<char> buffer_ = std::vector<char>(4096);
   bool is_blocked_ = false;
   std::unique_ptr<Pending> connecting_;
+  std::unique_ptr<Listener> listener_;
   std::unique_ptr<Stream> stream_;
 };
 
@@ -134,26 +141,30 @@ std::string FrameOfHello(const Hello& hello) {
   return frame;
 }
 
-// Sends `frame`, and returns the Hello in the next frame of the node, if there is one.
-std::optional<Hello> ExchangeHellos(RawConnection& link, const std::string& frame) {
-  link.received.clear();
-  link.Send(frame);
-  const auto length = [&] { return Decoder(std::string_view(link.received).substr(8)).Fixed32(); };
-  const auto is_whole = [&] {
-    return link.received.size() >= kFrameHeaderBytes &&
-           link.received.size() >= kFrameHeaderBytes + length();
-  };
+// Skips heartbeats, and returns the Hello in the next other frame of the node, if there is one.
+std::optional<Hello> AwaitHello(RawConnection& link, Duration timeout = kReactsWithin) {
+  std::string& bytes = link.received;
+  const auto end = [&] { return kFrameHeaderBytes + Decoder(bytes.substr(8, 4)).Fixed32(); };
+  std::string payload;
+  while (payload.empty() &&
+         link.Await([&] { return bytes.size() >= kFrameHeaderBytes && bytes.size() >= end(); },
+                    timeout)) {
+    payload = bytes.substr(0, end()).substr(kFrameHeaderBytes);
+    bytes.erase(0, end());
+  }
   DecodedPacket packet;
-  if (!link.Await(is_whole) ||
-      !PacketReader().Decode(link.received.substr(kFrameHeaderBytes, length()), &packet).ok())
-    return std::nullopt;
-  return packet.hello;
+  return PacketReader().Decode(payload, &packet).ok() ? packet.hello : std::nullopt;
+}
+
+std::optional<Hello> ExchangeHellos(RawConnection& link, const std::string& frame) {
+  link.Send(frame);
+  return AwaitHello(link);
 }
 
 // Returns the first frame of a handshake with one random flaw.
 std::string DrawWrongHello(Hello hello, RandomStream& random) {
   std::string frame = FrameOfHello(hello);
-  // These changes of the header keep its checksum right.
+  // This function changes a byte of the header (core/wire/README.md), and corrects its checksum.
   const auto with_byte = [&](size_t at, int value) {
     frame[at] = static_cast<char>(value);
     StoreFixed32(Crc32c(std::string_view(frame).substr(0, 16)), &frame[16]);
@@ -185,8 +196,8 @@ std::string DrawWrongHello(Hello hello, RandomStream& random) {
   return FrameOfHello(hello);
 }
 
-// Each function of this struct makes one visit, and returns what the node has done wrong or an
-// empty string.
+// Each function that takes a RandomStream makes one visit, and returns what the node has done wrong
+// or an empty string.
 struct Strangers {
   std::string ShakeHands(RandomStream random) {
     const auto shard = static_cast<uint32_t>(random.Below(setup.shards));
@@ -203,27 +214,68 @@ struct Strangers {
     const bool needs_proof = !mine.challenge.empty() && !setup.keys.empty();
     if (is_wrong || setup.members.size() == 1 || setup.peer_tls == "required" ||
         (!needs_proof && !setup.accepts_unproven)) {
+      if (its.has_value() && its->refusal.empty()) return Certain("it accepts the hello " + step);
       // Unread input resets the connection, which may discard the refusal.
-      const bool refuses = its.has_value() ? !its->refusal.empty() : frame.size() > 1000;
+      const bool refuses = its.has_value() || frame.size() > 1000;
       return refuses && link.AwaitEnd() ? "" : "it does not refuse the hello " + step;
     }
     if (!its.has_value() || !its->refusal.empty()) return "it does not accept the hello " + step;
     if (its->place != Place{"127.0.0.1", kPeerPort + shard, kClientPort} || its->process == 0 ||
         its->speaks_upto != kProtocolVersion || its->bootstrap.number == 0)
-      return "its hello describes it wrongly";
+      return Certain("its hello describes it wrongly");
     if (!needs_proof) return "";
-    if (!challenges.insert(its->challenge).second) return "it repeats a challenge";
+    if (!challenges.insert(its->challenge).second) return Certain("it repeats a challenge");
     const std::string& key = setup.keys[random.Below(setup.keys.size())];
     const std::string right = ProofOfKey(key, "dialler", mine, *its),
                       expected = ProofOfKey(key, "listener", mine, *its);
-    for (const std::string& proof : {right + "x", right.substr(0, 8), expected, right}) {
+    std::string flipped = right;
+    flipped[random.Below(right.size())] ^= 1;
+    for (const std::string& proof : {flipped, right + "x", right.substr(0, 8), expected, right}) {
       if (random.Below(2) == 0) mine.proofs.push_back(proof);
     }
     const std::optional<Hello> last = ExchangeHellos(link, FrameOfHello(mine));
     if (!last.has_value()) return "it does not answer a proof";
     if (std::ranges::count(mine.proofs, right) > 0)
       return std::ranges::count(last->proofs, expected) > 0 ? "" : "it does not prove its key";
-    return last->proofs.empty() && link.AwaitEnd() ? "" : "it accepts a wrong proof";
+    if (!last->proofs.empty()) return Certain("it accepts a wrong proof");
+    return link.AwaitEnd() ? "" : "it keeps the connection after a wrong proof";
+  }
+
+  // Acts as node 3, which the node dials, and then falls silent.
+  std::string AnswerDialler(RandomStream random) {
+    RawConnection link(loop.get(), kThirdPeerPort);
+    const std::optional<Hello> its = AwaitHello(link, Seconds(15));
+    if (!its.has_value()) return "it does not try each address of a peer's name";
+    Hello mine{its->cluster, NodeId(3), its->shard, Incarnation(1), "", 78};
+    mine.reads_upto = storage::kDataFormat;
+    bool is_right = setup.accepts_unproven;
+    if (!setup.keys.empty() && random.Below(3) != 0) {
+      mine.challenge = "a challenge";
+      ExchangeHellos(link, FrameOfHello(mine));
+      is_right = random.Below(2) == 0;
+      mine.proofs = {ProofOfKey(setup.keys.back(), is_right ? "listener" : "dialler", *its, mine)};
+    }
+    link.Send(FrameOfHello(mine));
+    if (!is_right) return link.AwaitEnd() ? "" : "it trusts a listener without a right proof";
+    return !link.AwaitEnd(Milliseconds(2500)) && link.AwaitEnd(Seconds(2))
+               ? ""
+               : "it does not give a silent listener three seconds";
+  }
+
+  // Connects as a process, as its successor, as the first process again, and from another address.
+  std::string ComeBack(RandomStream) {
+    Hello mine{ClusterOfSetup(setup), NodeId(++last_id), ShardId(0), Incarnation(1), ""};
+    mine.reads_upto = storage::kDataFormat;
+    std::deque<RawConnection> links;
+    for (const uint64_t process : {1u, 2u, 1u, 3u}) {
+      mine.process = process;
+      mine.place = {"127.0.0.1", process == 3 ? 200u : 100u, 99};
+      const auto its = ExchangeHellos(links.emplace_back(loop.get(), Endpoint{address, kPeerPort}),
+                                      FrameOfHello(mine));
+      if (!its.has_value() || its->refusal.empty() != (links.size() <= 2))
+        return absl::StrCat("it misjudges connection ", links.size(), " of one node id");
+    }
+    return links.front().AwaitEnd() ? "" : "it keeps the connection of a replaced process";
   }
 
   std::string AskHttp(RandomStream random) {
@@ -260,10 +312,16 @@ struct Strangers {
   // The records are those of the simulator's model of TLS: a type, a length of two bytes, and a
   // body.
   std::string BreakTls(RandomStream random) {
+    constexpr char kData = 23;
     if (setup.client_tls == "off" || !machine.serves()) return "";
-    const std::string greeting = {kTlsHandshakeRecord, 0, 0}, empty_data = {23, 0, 0};
+    const std::string greeting = {kTlsHandshakeRecord, 0, 0}, empty_data = {kData, 0, 0};
     RawConnection link(loop.get(), {address, kClientPort});
-    const uint64_t kind = random.Below(3);
+    const uint64_t kind = random.Below(4);
+    if (kind == 3) {
+      link.Send(greeting + greeting + std::string{kData, 0, 6} + "QUIT\r\n");
+      const std::string end = "+OK\r\n" + std::string{kTlsAlertRecord, 0, 0};
+      return link.AwaitEnd() && link.received.ends_with(end) ? "" : "it does not end a TLS session";
+    }
     if (kind == 0) {
       link.Send("QUIT\r\n");
       const char* const reply = setup.client_tls == "required" ? "requires TLS" : "+OK";
@@ -301,11 +359,19 @@ struct Strangers {
                : absl::StrCat("it keeps ", links.size(), " idle connections");
   }
 
+  // Marks `flaw` as one that no delay can explain, and returns it.
+  std::string Certain(std::string flaw) {
+    is_certain = true;
+    return flaw;
+  }
+
   Computer& machine;
   const NodeSetup& setup;
   const std::string address;
   const std::unique_ptr<EventLoop> loop;
   std::set<std::string> challenges = {};
+  uint32_t last_id = 900;
+  bool is_certain = false;
 };
 
 }  // namespace
@@ -318,9 +384,9 @@ void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& se
   const auto visit = [&](std::string (Strangers::*make)(RandomStream), int count) {
     for (; count > 0; --count) {
       const RandomStream choices = desk.Draw("visit of a stranger");
-      // A slow start or a retransmission can delay the node, so only a repeated flaw counts.
+      // A slow start or a retransmission can delay the node, so most flaws have to recur.
       std::string flaw = (strangers.*make)(choices);
-      for (int i = 0; i < 4 && !flaw.empty(); ++i) {
+      for (int i = 0; i < 4 && !flaw.empty() && !strangers.is_certain; ++i) {
         desk.Sleep(kReactsWithin);
         flaw = (strangers.*make)(choices);
       }
@@ -331,6 +397,10 @@ void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& se
   };
   visit(&Strangers::AskHttp, 2);
   visit(&Strangers::ShakeHands, 8);
+  if (setup.members.size() > 1 && setup.peer_tls == "off") {
+    if (setup.accepts_unproven) visit(&Strangers::ComeBack, 1);
+    if (setup.accepts_unproven || !setup.keys.empty()) visit(&Strangers::AnswerDialler, 1);
+  }
   // Waiting is rare, because the cluster's heartbeats make it expensive.
   const bool waits = random.Below(setup.client_tls == "off" ? 32 : 5) == 1;
   if (waits || setup.members.size() == 1)

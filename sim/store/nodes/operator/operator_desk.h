@@ -71,6 +71,7 @@ class OperatorDesk {
   RandomStream Draw(const char* purpose);
   // Returns the System of the operator's own machine, for connections to the nodes.
   System& system();
+  NodeId machine() const { return computer_->id(); }
   NodeCluster& cluster() { return *cluster_; }
   NodeCertificates& certificates() { return certificates_; }
 
