@@ -23,6 +23,7 @@ class Redeclaration {
   // writes another one at the moment of the change.
   void ChangeTo(const std::string& declarations) {
     InsistOnNewKey();
+    const std::vector<CommandWords> named = WriteWithName();
     for (const NodeId node : cluster_.nodes()) {
       EditFile(node, declarations);
       ReadKeysAt(node);
@@ -34,6 +35,7 @@ class Redeclaration {
     ReadKeysEverywhere();
     mistake_.Expect([&] { return DeleteKeys() && AllHave(declarations); }, kMistakeHarmlessName,
                     "the nodes do not agree on single_objects " + declarations);
+    if (!named.empty()) RepeatAfterChange(named);
   }
 
   // Starts the victim with a file from before the declarations, and perhaps with an empty disk.
@@ -83,6 +85,26 @@ class Redeclaration {
     return true;
   }
   void NameNewKey() { attempted_.push_back("op:one:" + std::to_string(attempted_.size())); }
+  // Writes the last key again under CLIENT ONCE. Returns the commands if they were acknowledged.
+  std::vector<CommandWords> WriteWithName() {
+    const NodeId node = mistake_.victim();
+    const std::vector<model::Reply> token = Send(node, {CommandWords{"CLIENT", "TOKEN"}});
+    if (!AreAnswers(token, 1)) return {};
+    const std::vector<CommandWords> commands = {
+        {"CLIENT", "ONCE", std::to_string(cluster_.now().ns), "1",
+         std::to_string(token[0].integer)},
+        {"SET", attempted_.back(), "v"}};
+    return AreAnswers(Send(node, commands), 2) ? commands : std::vector<CommandWords>();
+  }
+
+  // The key's new object does not know the request, so it has to refuse it. That relies on clocks.
+  void RepeatAfterChange(const std::vector<CommandWords>& named) {
+    if (cluster_.status().ClockErrorMax().has_value() &&
+        AreAnswers(Send(mistake_.victim(), named), 2))
+      mistake_.Fail(kMistakeHarmlessName,
+                    "a write with CLIENT ONCE is executed again after the change");
+  }
+
   void InsistOnNewKey() {
     NameNewKey();
     mistake_.Expect([&] { return WriteLastKey(); }, kMistakeHarmlessName,
