@@ -759,6 +759,9 @@ Exemption Answers::FindDisturbance(const Asked& asked) const {
   if (!bounds.idle.has_value()) return bounds.timing.loses_messages ? kLossyLinks : kOtherBuild;
   if (!streams_.at(asked.stream).has_answered) return kClusterStarts;
   if (asked.waits == kBlocks) return kBlocks;
+  if (no_gap_->cluster().options().old_data_format != 0 &&
+      asked.object.starts_with(kDatabaseMarker))
+    return "the database is refused until an upgrade is complete";
   // A pipeline or a queue explains an idle time only if some request was refused or has timed out.
   if (asked.waits != nullptr && std::max(failed_at_, no_gap_->turned_away_at_) >= asked.at)
     return asked.waits;

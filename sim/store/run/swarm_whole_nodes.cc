@@ -9,6 +9,7 @@
 #include "sim/store/nodes/mistakes/mistakes.h"
 #include "sim/store/run/faults/fault_table.h"
 #include "sim/store/run/swarm.h"
+#include "storage/log/file_format.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -89,6 +90,17 @@ std::string_view DrawMistakeName(RandomStream& random, const WorldOptions& world
   return names[random.Below(names.size())];
 }
 
+// Lets node 1 begin with an older version. In most of these runs the operator then upgrades it.
+void DrawUpgrade(RandomStream& random, Scenario* scenario) {
+  scenario->world.old_data_format = static_cast<uint32_t>(
+      storage::kOldestDataFormat + random.Below(storage::kDataFormat - storage::kOldestDataFormat));
+  if (random.Below(4) == 0) return;
+  const Instant at =
+      Instant() + random.Between({}, std::min(Milliseconds(600), scenario->fault_time));
+  scenario->events.push_back({.at = at, .kind = faults::kProcedure, .detail = "rolling-upgrade"});
+  scenario->events.back().node = NodeId(static_cast<uint32_t>(1 + random.Below(3)));
+}
+
 void AddMistake(RandomStream& random, std::string_view name, Instant at, Scenario* scenario) {
   Fault fault{.at = at, .kind = faults::kMistake, .detail = std::string(name)};
   fault.amount = static_cast<int64_t>(random.Below(1'000'000));
@@ -142,6 +154,8 @@ void DrawWholeNodes(RandomStream& random, Scenario* scenario) {
   // Procedures and mistakes take turns, and few fit into a run. So the runs without procedures are
   // those that are sure to have a mistake.
   if (random.Below(2) == 0 && spec["procedures"].on()) spec["mistakes"].every = {};
+  if (scenario->world.nodes >= 3 && !spec["mistakes"].on() && random.Below(8) == 0)
+    DrawUpgrade(random, scenario);
   if (random.Below(3) == 0) return KeepPlannedOperations(scenario);
   if (!spec["mistakes"].on()) return;
   // Many mistakes need the one loss of data that a run may have, which damage would claim first.

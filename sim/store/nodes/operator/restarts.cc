@@ -145,6 +145,22 @@ bool RollThrough(OperatorDesk& desk, const std::vector<NodeId>& nodes,
   return true;
 }
 
+// While a member runs an old version, `node` must keep that version's data format, and refuse the
+// databases that need a newer one.
+void RequireOldFormat(OperatorDesk& desk, NodeId node) {
+  NodeCluster& cluster = desk.cluster();
+  const std::string format = AskFields(desk, node, {"INFO", "server"})["data_format"];
+  const std::vector<model::Reply> replies =
+      Ask(desk, cluster.status().AddressOf(node),
+          {CommandWords{"SELECT", "9"}, {"SET", "op:upgrade", "1"}});
+  if (std::stoul("0" + format) > cluster.world().old_data_format ||
+      (replies.size() == 2 && replies[1] == model::Reply::Ok())) {
+    cluster.judge().Fail(
+        kCommandsDoWhatTheySayName,
+        "node " + ToString(node) + " uses a newer data format than another member can read");
+  }
+}
+
 absl::Status CheckNewestFormat(OperatorDesk& desk) {
   for (const NodeId node : desk.cluster().status().settled_members()) {
     std::map<std::string, std::string> info = AskFields(desk, node, {"INFO", "server"});
@@ -244,6 +260,7 @@ void UpgradeAll(OperatorDesk& desk, NodeId node) {
   const auto is_old = [&](NodeId one) { return PlaysOldVersion(cluster, one); };
   if (!ToleratesAStop(cluster) || std::ranges::none_of(cluster.status().settled_members(), is_old))
     return;
+  RequireOldFormat(desk, node);
   const auto roll_back = [&](NodeId one) {
     cluster.InstallNode(one, {kPlayDataFormat, std::to_string(cluster.world().old_data_format)});
   };
