@@ -290,5 +290,80 @@ class ForwardedWrites final : public Oracle {
 };
 STORE_ORACLE_PART(ForwardedWrites, "forwarding rules");
 
+// ForwardedFailures checks how a node reacts when a forwarded request fails:
+//
+// 1. After the first replica's refusal it asks another one, unless the refusal is final.
+// 2. It does not ask again at once after a final refusal, or after one from each replica.
+// 3. The next request of the pipeline ends too if its time is over.
+class ForwardedFailures final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
+
+  void OnProcessEnd(ObservedReplica& self) override { open_[self].clear(); }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    const auto* query = std::get_if<ForwardQuery>(&message.body);
+    const ForwardReply* const refusal = query == nullptr ? nullptr : DeliveredRefusal();
+    if (refusal == nullptr || refusal->round + 1 != query->round) return;
+    const size_t refusals = refusals_before_[query->round] = refusals_before_[refusal->round] + 1;
+    if (refusal->result.for_good || (!cluster().NewestOf(hop.shard).changed() &&
+                                     refusals >= cluster().HoldersOf(query->request.object).size()))
+      FailSend(hop, "repeats a request that no replica takes", message);
+  }
+
+  void OnRequest(const ServedCall& call, const Request& request) override {
+    if (!MayWait(request) && IsForwarded(call))
+      open_[*call.replica][call.ticket] = {request.connection, call.object, call.at};
+  }
+
+  void OnResult(const ServedCall& call, const Result& result) override {
+    const auto ended = open_[*call.replica].extract(call.ticket);
+    if (ended.empty() || result.outcome == Outcome::kOk || result.for_good || !IsForwarded(call))
+      return;
+    const Duration timeout = cluster().options().shard->request_timeout;
+    const ForwardReply* const refusal = DeliveredRefusal();
+    if (refusal != nullptr && refusal->round % kAttemptsMax == 0 && Now() - call.at < timeout / 2 &&
+        IsFaultFreeSince(cluster(), call.at))
+      Fail(*call.replica, "gives up a request for " + call.object + " after a single refusal");
+    const uint64_t connection = ended.mapped().connection;
+    const auto next = std::ranges::find_if(open_[*call.replica], [&](const auto& one) {
+      return one.second.connection == connection && one.second.object == call.object;
+    });
+    // The node's clock may run at half the true rate.
+    if (connection == 0 || next == open_[*call.replica].end() ||
+        Now() - next->second.at < timeout * 2)
+      return;
+    cluster().AfterEvent([this, self = call.replica, ticket = next->first] {
+      if (open_[*self].contains(ticket)) Fail(*self, "forwards a request whose time is over");
+    });
+  }
+
+ private:
+  struct Call {
+    uint64_t connection = 0;
+    std::string object;
+    Instant at;
+  };
+
+  bool IsForwarded(const ServedCall& call) const {
+    const Configuration& members = cluster().NewestOf(call.replica->shard_id());
+    return !members.changed() && !members.Holds(call.replica->node(), call.object);
+  }
+
+  const ForwardReply* DeliveredRefusal() const {
+    const Message* const cause = cluster().delivered();
+    const auto* reply = cause == nullptr ? nullptr : std::get_if<ForwardReply>(&cause->body);
+    const bool refuses =
+        reply != nullptr && reply->result.outcome == Outcome::kRefused && !reply->ticket;
+    return refuses ? reply : nullptr;
+  }
+
+  // For the id of a query, the number of refusals that have led to it without a pause.
+  std::map<uint64_t, size_t> refusals_before_;
+  PerReplica<std::map<uint64_t, Call>> open_;  // by ticket
+};
+STORE_ORACLE_PART(ForwardedFailures, "forwarding rules");
+
 }  // namespace
 }  // namespace paxosstore::sim
