@@ -204,6 +204,9 @@ void DrawBacklogRun(RandomStream& random, Scenario* scenario) {
     return;
   }
   workload.nameless = {1, 1};
+  // Cold keys have to wait for the stalled disks too.
+  if (random.Below(2) == 0) world.shard->resident_objects_max = 2;
+  if (random.Below(4) == 0) world.shard->queue_total_max = 4;
   const Instant at = Instant() + random.Between(Milliseconds(200), Milliseconds(400));
   const Duration length = Milliseconds(100 << random.Below(6));
   for (const NodeId node : {NodeId(1), NodeId(2)})

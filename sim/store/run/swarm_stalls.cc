@@ -71,13 +71,29 @@ void FillMostDisks(RandomStream& random, Scenario* scenario) {
   }
 }
 
+// The last old node is upgraded. It writes the new data format before the others know of that.
+void FinishUpgrade(RandomStream& random, Scenario* scenario) {
+  SetShape(scenario, 3);
+  scenario->world.old_data_format = static_cast<uint32_t>(12 + random.Below(3));
+  scenario->workload = {.clients = 6,
+                        .objects = 12,
+                        .tagged_of_ten = random.Below(2) == 0 ? 0u : 5u,
+                        .mix = {{"get", 1}, {"set", 2}, {"del", 1}},
+                        .think = Milliseconds(30)};
+  scenario->events.push_back({.at = Instant() + random.Between(Seconds(1), Milliseconds(1200)),
+                              .kind = faults::kExchangeBuild,
+                              .node = NodeId(1)});
+  scenario->fault_time = Seconds(3);
+}
+
 }  // namespace
 
 void DrawQuietRun(RandomStream& random, Scenario* scenario) {
-  const uint64_t kind = random.Below(8);
+  const uint64_t kind = random.Below(9);
   if (kind < 2) AddLastingFault(random, scenario);
   if (kind >= 2 && kind < 4) AddRecurringFaults(random, scenario);
   if (kind == 4 || kind == 5) FillMostDisks(random, scenario);
+  if (kind == 6) FinishUpgrade(random, scenario);
 }
 
 // Clients rarely compete, and the settings are those of a real node. So most requests have to take
