@@ -26,6 +26,7 @@ class LuaClients;
 
 class RespClients {
  public:
+  enum class Signal : uint8_t { kPause, kResume, kTerminate };
   // All pointers must outlive the clients.
   struct Context {
     EventLoop* loop;
@@ -45,6 +46,8 @@ class RespClients {
     LuaClients* lua = nullptr;         // If this is null, no client runs WorkloadSpec::lua.
     const ClientCuts* cuts = nullptr;  // may be null
     const TlsContext* tls = nullptr;   // If this is null, no client uses TLS.
+    // Sends a signal to the process of a node, in a later event. Only Audit needs this callback.
+    std::function<void(NodeId, Signal)> signal = nullptr;
   };
 
   explicit RespClients(const Context& context);
@@ -66,8 +69,9 @@ class RespClients {
   // Sends FLUSHALL, and checks that keys are gone. This removes the keys of everybody else too, and
   // the history does not record it, so nothing may read keys afterwards. REQUIRES: as ReadAllKeys.
   void FlushAll();
-  // Audits one node (resp/audit.h). This closes all its connections, changes its settings, and
-  // removes all keys. REQUIRES: as ReadAllKeys, and nobody else uses the cluster.
+  // Audits one node (resp/audit.h). This closes all its connections, changes its settings, removes
+  // all keys, and may leave nodes paused or stopped. REQUIRES: as ReadAllKeys, and nobody else uses
+  // the cluster.
   void Audit();
 
   // Returns true if no operation is in progress.

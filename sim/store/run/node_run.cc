@@ -107,6 +107,7 @@ class NodeRun final : public ScenarioRun {
 
   // The main function of the clients' machine.
   int RunClients(System& system);
+  void SendSignal(NodeId node, RespClients::Signal signal);
   // Waits until the initial members serve, and then declares the cluster free of faults.
   void AwaitFounding();
   // Runs until `pending` returns nullopt. If that takes longer than `limit`, fails the run with the
@@ -166,6 +167,7 @@ int NodeRun::RunClients(System& system) {
   context.tape = OperationLog();
   context.lua = LoadLua(&judge());
   context.cuts = &cuts_;
+  context.signal = std::bind_front(&NodeRun::SendSignal, this);
   if (scenario_.node.server.tls != "off") context.tls = tls.get();
   if (recorder_ != nullptr) context.observer = recorder_->clients();
   if (cluster_.observed())
@@ -177,6 +179,15 @@ int NodeRun::RunClients(System& system) {
   clients.Begin();
   loop->Run();
   return 0;
+}
+
+void NodeRun::SendSignal(NodeId node, RespClients::Signal signal) {
+  cluster_.status().DisturbByFault();
+  cluster_.queue().Schedule(cluster_.now(), kWorld, EventKind::kWorld, [this, node, signal] {
+    if (signal == RespClients::Signal::kPause) cluster_.Pause(node);
+    if (signal == RespClients::Signal::kResume) cluster_.Resume(node);
+    if (signal == RespClients::Signal::kTerminate) cluster_.Terminate(node);
+  });
 }
 
 void NodeRun::AwaitFounding() {

@@ -1,5 +1,7 @@
 #include "sim/store/clients/resp/audit.h"
 
+#include <algorithm>
+
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
@@ -27,6 +29,17 @@ InfoNumbers ParseInfoNumbers(const std::string& text) {
 }
 
 Auditor::Auditor(RespClient* of, NodeId at) : client(*of), node(at) {
+  for (const NodeId id : client.cluster().Nodes()) {
+    if (id != node && client.cluster().IsSettledMember(id)) peers.push_back(id);
+  }
+  // A fault excuses a missing reply, but the node keeps the connection until it has one.
+  const auto count_unfinished = [this] {
+    const Words lines = absl::StrSplit(Ask({{"CLIENT", "LIST"}, "$"}).text, '\n');
+    return std::ranges::count_if(lines, [](const std::string& line) {
+      return FitsPattern(line, "* idle=[1-9]* flags=[NP] * omem=0 * in-flight=[1-9]*");
+    });
+  };
+  AwaitEqual(count_unfinished, 0, "the number of connections with old, unfinished commands");
   Exchange(main, {{{"CONFIG", "SET", "timeout", "0", "maxclients", "100"}, "+OK"},
                   {{"CLIENT", "KILL", "SKIPME", "yes"}, ":"},
                   {{"CONFIG", "RESETSTAT"}, "+OK"}});
@@ -44,6 +57,21 @@ std::vector<model::Reply> Auditor::Exchange(Connection& connection, const Querie
     replies.push_back(std::move(answer.reply));
   }
   return replies;
+}
+
+std::shared_ptr<std::map<size_t, Answer>> Auditor::StartCrowd(const std::vector<Queries>& pipelines,
+                                                              Greeting greeting) {
+  const auto ended = std::make_shared<std::map<size_t, Answer>>();
+  for (size_t i = 0; i < pipelines.size(); ++i) {
+    Connect(greeting).Start(pipelines[i], patiently,
+                            [ended, i](const Answers& answers) { (*ended)[i] = answers.back(); });
+  }
+  return ended;
+}
+
+void Auditor::Signal(NodeId target, RespClients::Signal signal) {
+  client.shared().context.signal(target, signal);
+  client.Sleep(Milliseconds(1));
 }
 
 Queries Auditor::Draw(std::string_view section) {
@@ -84,7 +112,10 @@ void RunAudit(RespClient& client) {
                 {"the size of transactions", AuditTransactionSize, 64},
                 {"the idle timeout", AuditIdleTimeout, 24},
                 {"unread replies", AuditReadAhead, 16},
-                {"the budget for logins", AuditLoginBudget, 4}};
+                {"the budget for logins", AuditLoginBudget, 4},
+                {"a stalled peer", AuditStalledPeer, 8},
+                {"a lost majority", AuditLostMajority, 7},
+                {"a stop", AuditStop, 12}};
   const NodeId node = client.DrawNode();
   for (const auto& part : kParts) {
     if (client.Details().Below(part.one_run_in) + 1 != part.one_run_in) continue;

@@ -4,6 +4,7 @@
 #define PAXOSSTORE_SIM_STORE_CLIENTS_RESP_AUDIT_H_
 
 #include <map>
+#include <memory>
 #include <string>
 
 #include "sim/store/clients/resp/resp_client.h"
@@ -18,7 +19,8 @@ InfoNumbers ParseInfoNumbers(const std::string& text);
 // check fails or cannot be made.
 class Auditor {
  public:
-  // Connects to `node`, closes all other connections of that node, and lifts its limits on them.
+  // Connects to `node`, and requires that it finishes all commands that do not block. Then closes
+  // its other connections, lifts its limits on them, and resets its statistics.
   Auditor(RespClient* client, NodeId node);
 
   Connection& Connect(Greeting greeting = Greeting::kResp2) { return client.Own(node, greeting); }
@@ -26,6 +28,11 @@ class Auditor {
   std::vector<model::Reply> Exchange(Connection& connection, const Queries& queries);
   model::Reply Ask(const Query& query) { return Exchange(main, {query})[0]; }
   InfoNumbers Info(const char* section) { return ParseInfoNumbers(Ask({{"INFO", section}}).text); }
+  // Sends each pipeline on a new connection, without blocking. The result gains the last answer of
+  // each pipeline that ends, under the pipeline's index.
+  std::shared_ptr<std::map<size_t, Answer>> StartCrowd(const std::vector<Queries>& pipelines,
+                                                       Greeting greeting = Greeting::kResp2);
+  void Signal(NodeId target, RespClients::Signal signal);
   // Draws the requests of one form in a section of server.grammar.
   Queries Draw(std::string_view section);
 
@@ -40,6 +47,7 @@ class Auditor {
 
   RespClient& client;
   const NodeId node;
+  std::vector<NodeId> peers;  // the other members
   const ServerSettings& settings = client.cluster().settings();
   const Manner patiently = {.timeout = Seconds(15)};
   RandomStream random = client.Details();
@@ -47,10 +55,13 @@ class Auditor {
 };
 
 // The parts of the audit, by their files.
-void AuditStatistics(Auditor& audit);  // audit_statistics.cc
-void AuditKeys(Auditor& audit);        // audit_keys.cc
-void AuditSyntax(Auditor& audit);      // audit_syntax.cc
-void AuditAdmission(Auditor& audit);   // audit_limits.cc, like all below
+void AuditStatistics(Auditor& audit);    // audit_statistics.cc
+void AuditKeys(Auditor& audit);          // audit_keys.cc
+void AuditSyntax(Auditor& audit);        // audit_syntax.cc
+void AuditLostMajority(Auditor& audit);  // audit_outages.cc
+void AuditStalledPeer(Auditor& audit);   // audit_outages.cc
+void AuditStop(Auditor& audit);          // audit_outages.cc
+void AuditAdmission(Auditor& audit);     // audit_limits.cc, like all below
 void AuditClientLimit(Auditor& audit);
 void AuditIdleTimeout(Auditor& audit);
 void AuditLoginBudget(Auditor& audit);

@@ -107,11 +107,32 @@ void CheckLookupCounts(Auditor& audit, const std::vector<NodeId>& members) {
   audit.RequireEqual(after.second - before.second, misses, "the new keyspace_misses");
 }
 
+// A node that does not forward serves exactly the slots for which CLUSTER SLOTS names it.
+void CheckRedirections(Auditor& audit) {
+  const model::Reply ranges = audit.Ask({{"CLUSTER", "SLOTS"}, "*"});
+  const std::string self = audit.Ask({{"CLUSTER", "MYID"}, "$"}).text;
+  for (int i = 0; i < 8; ++i) {
+    const std::string key = StrCat("resp:", audit.random.Below(1000));
+    const int64_t slot = audit.Ask({{"CLUSTER", "KEYSLOT", key}, ":"}).integer;
+    const bool is_held = std::ranges::any_of(ranges.items, [&](const model::Reply& range) {
+      return range.items.at(0).integer <= slot && slot <= range.items.at(1).integer &&
+             HasShape(range, "~* " + self + "*");
+    });
+    Queries read = {{{"GET", key}}};
+    if (i % 2 == 1) read = {{{"MULTI"}}, read[0], {{"EXEC"}}};
+    if (i % 4 == 2 && !is_held && audit.settings.fan_out) read = {{{"MGET", key, "resp:other"}}};
+    const model::Reply reply = audit.main.Exchange(read, audit.patiently).back().reply;
+    audit.Require(IsError(reply, StrCat("MOVED ", slot, " ")) != is_held,
+                  StrCat(is_held ? "no " : "", "MOVED for ", key, ", not ", ToString(reply)));
+  }
+}
+
 }  // namespace
 
 void AuditKeys(Auditor& audit) {
-  std::vector<NodeId> members = audit.client.cluster().Nodes();
-  std::erase_if(members, [&](NodeId id) { return !audit.client.cluster().IsSettledMember(id); });
+  if (!audit.settings.forward) CheckRedirections(audit);
+  std::vector<NodeId> members = audit.peers;
+  members.push_back(audit.node);
   audit.Ask({{"FLUSHALL", audit.random.Below(2) == 0 ? "SYNC" : "ASYNC"}, "+OK"});
   std::vector<AuditedDatabase> databases = {{"0"}};
   if (audit.settings.is_upgraded) databases.push_back({StrCat(1 + 7 * audit.random.Below(3))});

@@ -23,17 +23,14 @@ void AuditAdmission(Auditor& audit) {
   }
   Queries pipeline(std::min<uint64_t>(own_max + audit.random.Below(3), 20), write);
   pipeline.push_back({{"CLIENT", "INFO"}, "$"});
-  const std::string line = audit.Exchange(audit.main, pipeline).back().text;
-  audit.Require(FieldOfClient(line, "", "in-flight") < own_max, "fewer in flight: " + line);
+  const std::string line = audit.main.Exchange(pipeline, audit.patiently).back().reply.text;
+  audit.Require(FieldOfClient(line, "", "in-flight").value_or(own_max) < own_max,
+                "fewer in flight: " + line);
 
   if (settings.in_flight_max == 0) return;
   const Instant began = audit.client.now();
-  std::vector<Connection*> crowd;
-  while (crowd.size() < 32) crowd.push_back(&audit.Connect());
-  const auto answers = std::make_shared<Answers>();
-  for (Connection* connection : crowd)
-    connection->Start({write}, audit.patiently,
-                      [=](const Answers& a) { answers->push_back(a[0]); });
+  const std::vector<Queries> crowd(32, {write});
+  const auto answers = audit.StartCrowd(crowd);
   // A thread that becomes busy may exceed its share for a moment. Each shard has at most one.
   const auto most = static_cast<int64_t>(node_max) * audit.Info("consensus")["shards"] + 1;
   while (answers->size() < crowd.size()) {
@@ -41,7 +38,7 @@ void AuditAdmission(Auditor& audit) {
     audit.client.Sleep((audit.client.now() - began) / 4);
   }
   int64_t refused = 0;
-  for (const Answer& answer : *answers) {
+  for (const auto& [i, answer] : *answers) {
     audit.Require(HasShape(answer.reply, "+|-"), "a reply to each client of a crowd");
     refused += IsError(answer.reply, "OVERLOADED not done: too many clients");
   }
@@ -112,10 +109,9 @@ void AuditLoginBudget(Auditor& audit) {
   const Instant began = audit.client.now();
   if (IS_LOWERED(kPendingLogins)) {
     const int64_t places = THRESHOLD(kPendingLogins, INT64_MAX);
-    std::vector<Connection*> crowd;
-    while (std::ssize(crowd) < places + 2)
-      crowd.emplace_back(&anonymous())->Start({{{"PING"}, "-NOAUTH"}}, audit.patiently);
-    audit.client.Await([&] { return std::ranges::none_of(crowd, &Connection::busy); });
+    const std::vector<Queries> crowd(static_cast<size_t>(places) + 2, {{{"PING"}, "-NOAUTH"}});
+    const auto answers = audit.StartCrowd(crowd, Greeting::kNone);
+    audit.client.Await([&] { return answers->size() == crowd.size(); });
     audit.AwaitInfo("clients", "connected_clients", 1 + places);
     audit.AwaitInfo("stats", "evicted_unauthenticated_clients", 2);
   } else if (audit.random.Below(2) == 0) {
@@ -177,6 +173,7 @@ void AuditScriptCache(Auditor& audit) {
 // No subscription of the run outlives its connection, at any node. Names have at most 64 KiB, and
 // their sum is limited too.
 void AuditSubscriptions(Auditor& audit) {
+  for (const NodeId peer : audit.peers) const Auditor cleans_up(&audit.client, peer);
   const auto count = [&] {
     const auto replies = audit.Exchange(
         audit.main,

@@ -70,12 +70,13 @@ void CheckInlineCommands(Auditor& audit) {
 
 void AuditSyntax(Auditor& audit) {
   CheckInlineCommands(audit);
-  Queries queries = {{{"PING"}}};
+  Queries queries;
   for (int i = 0; i < 64; ++i) {
     const Queries form = audit.Draw(i % 4 == 0 ? "connection: server" : "connection: mistakes");
     if (form.size() == 1 && !form[0].shape.empty()) queries.push_back(form[0]);
   }
-  audit.Exchange(audit.main, queries);
+  queries.push_back({{"PING"}, "+PONG"});
+  audit.Require(audit.main.Exchange(queries, audit.patiently).back().ok(), "all replies");
 }
 
 }  // namespace paxosstore::sim::resp
