@@ -218,9 +218,20 @@ void RecoverLostKeys(OperatorDesk& desk) {
     const bool is_seen = health.code == 2 && health.output.find("not served") != std::string::npos;
     return is_seen || !keys.complete() ? absl::OkStatus() : absl::UnknownError(Describe(health));
   });
+  if (keys.complete()) {
+    Insist(desk, "recover one lost key", [&] {
+      return StatusOf(desk.Run({{"recover-keys", WorkPath(kConfigFile), keys.NameOf(0), "--yes"},
+                                ToolFilesOf(cluster, survivor).files}));
+    });
+  }
   const bool is_done = Insist(desk, "recover the lost keys", [&] {
-    return StatusOf(desk.Run(
-        {{"recover-keys", WorkPath(kConfigFile), "--yes"}, ToolFilesOf(cluster, survivor).files}));
+    const OperatorDesk::Outcome outcome = desk.Run(
+        {{"recover-keys", WorkPath(kConfigFile), "--yes"}, ToolFilesOf(cluster, survivor).files});
+    if (keys.complete() && outcome.output.find(" " + keys.NameOf(0) + " ") != std::string::npos)
+      cluster.judge().Fail(kCommandsDoWhatTheySayName, "`recover-keys` has not recovered its key");
+    if (outcome.code == 1 && RunHealth(desk).code == 0)
+      cluster.judge().Fail(kCommandsSucceedName, "`recover-keys` gives up in a healthy cluster");
+    return StatusOf(outcome);
   });
   if (is_done) keys.Verify(desk, kCommandsDoWhatTheySayName, "after `recover-keys`");
 }

@@ -23,6 +23,8 @@ class KeyBatch {
   bool complete() const { return complete_; }
   // Returns the beginning of the names of all keys that Write has tried.
   const std::string& prefix() const { return prefix_; }
+  // Returns the name of the key with this number, counted from 0.
+  std::string NameOf(uint32_t key) const;
 
   // Reads all keys, at the node `only` if it is set, and retries as Insist does. If a value or an
   // expiry time is wrong, fails `oracle` with a text that begins with `occasion`.
@@ -39,7 +41,6 @@ class KeyBatch {
   // Gets the replies to the commands of one key, and returns false if they must be repeated.
   using Accept = absl::FunctionRef<bool(uint32_t key, const Replies&)>;
 
-  std::string NameOf(uint32_t key) const;
   std::string ValueOf(uint32_t key) const;
   std::vector<CommandWords> WritesOf(uint32_t key) const;
   std::vector<CommandWords> ReadsOf(uint32_t key) const;
