@@ -80,6 +80,7 @@ class FencingRules final : public Oracle {
 
   bool HasVotedForChange(const Hop& hop, const Message& message) {
     ObservedReplica& host = cluster().replica(hop.from, hop.shard);
+    if (host.entries().generations().configuration.id > message.configuration) return true;
     const std::string name = MembersObjectOf(cluster().placement(), hop.shard);
     if (!host.shard()->configuration().Holds(hop.from, name)) return false;
     const DiskModel::QuietReads quiet(&host.disk());

@@ -7,7 +7,8 @@
 // - It knows all objects only when, in each of its groups, a quorum without itself has listed them.
 //   kept_votes.cc checks the objects themselves.
 // - It does not report that its data is complete while it asks others for elements.
-// - Its statistics name the recovering objects that anti-entropy has passed.
+// - Its statistics name the recovering objects that anti-entropy has passed, and the nodes
+//   whose answers it needs to rejoin.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -125,6 +126,7 @@ STORE_ORACLE(CompleteRepair, "repair is complete",
              "A replica that has lost data claims to be back only when the others have fenced its "
              "past and a quorum has listed its objects.");
 
+// Checks the names of objects and nodes in the statistics of a replica that has lost data.
 class NamedRecoveries final : public Oracle {
  public:
   static constexpr Needs kNeeds = Needs::kThisBuild;
@@ -133,6 +135,7 @@ class NamedRecoveries final : public Oracle {
   void OnOpened(ObservedReplica& self) override { steps_[self] = {}; }
 
   void OnSend(const Hop& hop, const Message& message) override {
+    if (const auto* query = std::get_if<RejoinQuery>(&message.body)) CheckAwaited(hop, *query);
     const auto* const digest = std::get_if<VersionDigest>(&message.body);
     if (digest == nullptr) return;
     const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
@@ -157,7 +160,16 @@ class NamedRecoveries final : public Oracle {
     uint64_t round = 0;
     std::set<std::string> recovering;
   };
+
+  void CheckAwaited(const Hop& hop, const RejoinQuery& query) {
+    const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
+    if (std::exchange(rejoin_rounds_[self], query.round) != query.round &&
+        self.shard() != nullptr && std::ranges::count(self.process().stats().awaited, hop.to) == 0)
+      Fail(self, "does not report that it waits for node " + ToString(hop.to));
+  }
+
   PerReplica<Step> steps_;
+  PerReplica<uint64_t> rejoin_rounds_;
 };
 STORE_ORACLE_PART(NamedRecoveries, "repair is complete");
 
