@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/status_macros.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -14,9 +15,10 @@ absl::Status NotFound(std::string_view name) {
 }
 
 // Runs `done` later, unless its owner is gone by then.
-void Complete(Executor* executor, const std::shared_ptr<char>& owner, Done done) {
-  executor->Post([watch = std::weak_ptr<char>(owner), done = std::move(done)]() mutable {
-    if (!watch.expired()) std::move(done)(absl::OkStatus());
+void Complete(Executor* executor, const std::shared_ptr<char>& owner, Done done,
+              absl::Status status = {}) {
+  executor->Post([watch = std::weak_ptr<char>(owner), status, done = std::move(done)]() mutable {
+    if (!watch.expired()) std::move(done)(status);
   });
 }
 
@@ -98,6 +100,7 @@ class ImageDisk::OpenFile : public File {
         alive_(std::make_shared<char>()) {}
 
   absl::Status WriteAt(uint64_t offset, std::string_view bytes) override {
+    RETURN_IF_ERROR(disk_->faults_.Of(ImageFaults::Call::kWrite));
     if (disk_->free_bytes_ == 0 && offset + bytes.size() > file_->size())
       return absl::ResourceExhaustedError("no space left on device");
     file_->Write(offset, bytes);
@@ -108,7 +111,7 @@ class ImageDisk::OpenFile : public File {
     constexpr uint64_t kReadsMax = 1'000'000;
     CHECK_MSG(++reads_ < kReadsMax, "a store reads a file of a disk image in an endless loop");
     file_->Read(offset, length, out);
-    return absl::OkStatus();
+    return disk_->faults_.on_read != nullptr ? disk_->faults_.on_read(out) : absl::OkStatus();
   }
   void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
     std::string bytes;
@@ -123,7 +126,9 @@ class ImageDisk::OpenFile : public File {
     file_->SetSize(size);
     return absl::OkStatus();
   }
-  void Sync(Done done) override { Complete(executor_, alive_, std::move(done)); }
+  void Sync(Done done) override {
+    Complete(executor_, alive_, std::move(done), disk_->faults_.Of(ImageFaults::Call::kSync));
+  }
 
  private:
   const std::shared_ptr<ImageFile> file_;
@@ -145,6 +150,7 @@ absl::StatusOr<std::unique_ptr<File>> ImageDisk::Open(std::string_view name, Ope
 }
 
 absl::Status ImageDisk::Rename(std::string_view from, std::string_view to) {
+  RETURN_IF_ERROR(faults_.Of(ImageFaults::Call::kRename));
   const auto it = image_.find(from);
   if (it == image_.end()) return NotFound(from);
   const std::shared_ptr<ImageFile> file = it->second;
@@ -166,6 +172,8 @@ absl::StatusOr<std::vector<std::string>> ImageDisk::List() const {
   return names;
 }
 
-void ImageDisk::SyncDirectory(Done done) { Complete(executor_, alive_, std::move(done)); }
+void ImageDisk::SyncDirectory(Done done) {
+  Complete(executor_, alive_, std::move(done), faults_.Of(ImageFaults::Call::kSyncDirectory));
+}
 
 }  // namespace paxosstore::sim

@@ -7,6 +7,7 @@
 #include <paxsim/sim_disk_file.h>
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -51,6 +52,18 @@ class ImageFile {
 
 using DiskImage = std::map<std::string, std::shared_ptr<ImageFile>, std::less<>>;
 
+struct ImageFaults {
+  // Each call of this kind fails.
+  enum class Call : uint8_t { kNone, kWrite, kSync, kSyncDirectory, kRename };
+  Call failing = Call::kNone;
+  // If this is set, each ReadAt passes its bytes through it, and returns its status.
+  std::function<absl::Status(std::string* bytes)> on_read = nullptr;
+
+  absl::Status Of(Call call) const {
+    return call == failing ? absl::DataLossError("input/output error") : absl::OkStatus();
+  }
+};
+
 class ImageDisk : public Disk {
  public:
   // Creates a disk with the files of `image`. Completion callbacks run on `executor`, which must
@@ -68,6 +81,7 @@ class ImageDisk : public Disk {
 
   // Sets what FreeBytes returns. If it is 0, files cannot grow.
   void set_free_bytes(uint64_t bytes) { free_bytes_ = bytes; }
+  void set_faults(ImageFaults faults) { faults_ = std::move(faults); }
   const DiskImage& image() const { return image_; }
 
  private:
@@ -77,6 +91,7 @@ class ImageDisk : public Disk {
   Executor* const executor_;
   const std::shared_ptr<char> alive_;
   uint64_t free_bytes_ = UINT64_MAX;
+  ImageFaults faults_;
 };
 
 }  // namespace paxosstore::sim

@@ -8,11 +8,13 @@
 
 namespace paxosstore::sim {
 
-ImageRecovery::ImageRecovery(DiskImage image, const storage::StoreOptions& options)
+ImageRecovery::ImageRecovery(DiskImage image, const storage::StoreOptions& options,
+                             ImageFaults faults)
     : queue_(&hash_),
       executor_(&queue_, queue_.AddActor("recovery"), nullptr),
       disk_(std::move(image), &executor_),
       status_(absl::UnavailableError("the store does not open")) {
+  disk_.set_faults(std::move(faults));
   bool open = false;
   absl::StatusOr<std::unique_ptr<EntryStore>> store =
       storage::Open(&disk_, &executor_, options, [this, &open](const absl::Status& status) {

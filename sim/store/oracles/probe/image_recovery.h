@@ -20,7 +20,7 @@ class ImageRecovery {
  public:
   // Opens a log store on `image`, and runs its recovery until the store is open and durable, or has
   // failed. status() has the result.
-  ImageRecovery(DiskImage image, const storage::StoreOptions& options);
+  ImageRecovery(DiskImage image, const storage::StoreOptions& options, ImageFaults faults = {});
   ImageRecovery(const ImageRecovery&) = delete;
   ImageRecovery& operator=(const ImageRecovery&) = delete;
 

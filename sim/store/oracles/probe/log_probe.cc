@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/threshold.h"
+#include "sim/store/oracles/probe/image_damage.h"
 #include "sim/store/oracles/probe/image_recovery.h"
 #include "sim/store/oracles/shadow/checked_log.h"
 #include "storage/inspect/verify_log.h"
@@ -18,6 +19,7 @@ constexpr uint64_t kProbedSegmentBytesMax = 16 << 10;
 constexpr uint64_t kProbedSegmentsMax = 64;
 // The probe overwrites this many objects. Their live records fill at most four segments.
 constexpr uint64_t kOverwrittenObjects = 12;
+constexpr char kColdText[] = "This value keeps its segment in use.";
 constexpr Duration kProbedSealAfter = Milliseconds(20);
 
 // Returns the files of the log's segments by their numbers.
@@ -50,15 +52,20 @@ class LogProbe {
   }
 
   void Run(DiskImage image) {
+    std::erase_if(image, [](const auto& file) { return IsEngineFile(file.first); });
     Open(std::move(image));
-    Choose("probe:cold", "This value keeps its segment in use.");
+    Choose("probe:cold", kColdText);
+    shadow_.set_intact(true);
     CheckEnd();
     CheckHints();
+    const bool salvages = random_.Below(3) == 0;
+    if (salvages) Salvage();
     versions_go_back_ = true;
     WriteLargeRecord();
     Remove(
         [](const std::string& name) { return !name.starts_with("probe:") || name == "probe:0"; });
     random_.Below(2) == 0 ? CheckCleaning() : CheckFullDisk();
+    salvages || random_.Below(2) == 0 ? CheckFailingDisk() : CheckWrongReads();
     Open(recovery_->image());
   }
 
@@ -71,6 +78,7 @@ class LogProbe {
     CHECK_MSG(recovery_->status().ok(), recovery_->status().ToString());
     log_ =
         NewCheckedLog(&recovery_->store(), &shadow_, &context_, [](std::string_view, EntryId) {});
+    log_->SetHooks({[](std::string_view) { return std::nullopt; }, [] {}});
   }
 
   // Makes all writes durable, and then leaves the log idle for the given time.
@@ -186,7 +194,8 @@ class LogProbe {
     Open(recovery_->image());
     // A writer that reads less in one step than the probe appends need not catch up.
     if (IS_LOWERED(kHintedBytes)) return FillSegments(2);
-    // The writer may be busy with an older segment, which may be larger than usual.
+    // The writer reads twice as much as is appended, so it catches up with the first six segments.
+    // It may first finish an older segment, which may be larger than usual.
     uint64_t largest = 0;
     for (const auto& [number, name] : SegmentFilesOf(recovery_->image()))
       largest = std::max(largest, recovery_->image().at(name)->size());
@@ -201,6 +210,27 @@ class LogProbe {
     }
     if (const absl::Status read = FindEndOfLog(image, /*hints=*/true).status(); !read.ok())
       Fail("a start reads a segment that has been full for long: " + read.ToString());
+    ImageDisk disk(recovery_->image(), nullptr);
+    const std::string& newest = std::prev(image.lower_bound("log."))->first;
+    if (!admin::VerifySegment(&disk, newest).value().damages.empty())
+      Fail("`log verify` reports damage in the intact file " + newest);
+  }
+
+  // Restarts the log as one whose disk was restored. It must still notice a further loss.
+  void Salvage() {
+    // Salvaging also reads tails that a restart has cut, whose records may refer to lost values.
+    context_.harmed = [] { return true; };
+    options_.repair = options_.memory_lost = true;
+    Open(recovery_->image());
+    options_.memory_lost = false;
+    Sync();
+    if (shadow_.Of("probe:cold").log().chosen == EntryId()) Fail("an intact entry is not salvaged");
+    DiskImage image = recovery_->image();
+    for (auto& [name, file] : image) {
+      const size_t at = file->Contents().find(kColdText);
+      if (at != std::string::npos) (file = file->Clone())->Write(at, "?");
+    }
+    if (FindEndOfLog(image, /*hints=*/true).ok()) Fail("damage after salvaging goes unnoticed");
   }
 
   // The record needs a larger file, for which the log may have to wait.
@@ -227,7 +257,8 @@ class LogProbe {
          std::to_string(LogBytesOf(image) / options_.segment_bytes) + " files");
   }
 
-  // Half of the full segments may be garbage. The log keeps up to twice the wanted spare files.
+  // Four segments are live, as many may be garbage, and four more are being written or freed. The
+  // log keeps up to twice the wanted spare files.
   void CheckCleaning() {
     options_.garbage_percent_max = 50;
     Open(recovery_->image());
@@ -235,7 +266,8 @@ class LogProbe {
     CheckFiles(12 + 2 * std::max(options_.spare_segments, 1u));
   }
 
-  // On a full disk the log frees space without waiting for writes, and keeps one spare file.
+  // On a full disk the log frees space without waiting for writes, and keeps one spare file. Two
+  // full segments, the last one and one that is being freed may remain.
   void CheckFullDisk() {
     FillSegments(3);
     Remove([](const std::string& name) { return name != "probe:cold"; });
@@ -249,6 +281,61 @@ class LogProbe {
       Sync();
       if (is_full) CheckFiles(5);
     }
+  }
+
+  // Each write gets an answer, and the first error is final. The log needs a rename and a sync of
+  // its directory at the latest when it has used the files that `memory` lists.
+  void CheckFailingDisk() {
+    using Call = ImageFaults::Call;
+    constexpr Call kCalls[] = {Call::kWrite, Call::kSync, Call::kSyncDirectory, Call::kRename};
+    const Call call = kCalls[random_.Below(std::size(kCalls))];
+    recovery_->disk().set_faults({call});
+    const auto answers = std::make_shared<std::string>();
+    const auto note = [answers](const absl::Status& status) {
+      *answers += status.ok() ? '+' : '-';
+    };
+    log_->WriteGenerations(log_->generations(), note);
+    recovery_->RunFor({});
+    if (std::exchange(*answers, "") != "-") Fail("a failed write of `memory` is not reported");
+    constexpr size_t kRounds = 6;
+    for (size_t round = 0; round < kRounds; ++round) {
+      if (round == kRounds - 1) recovery_->disk().set_faults({});
+      Choose("probe:0", std::string(options_.segment_bytes * 2 / 3, 'x'));
+      log_->Write(RemovalOf("probe:0"), note);
+      log_->Barrier(note);
+      if (round == kRounds - 2 || random_.Below(2) == 0) recovery_->RunFor({});
+    }
+    recovery_->RunFor({});
+    if (answers->size() != 2 * kRounds || !std::ranges::is_sorted(*answers) ||
+        (call == Call::kWrite || call == Call::kSync ? answers->front() : answers->back()) != '-')
+      Fail("writes to a failing disk get the answers " + *answers);
+    if (call != Call::kRename && ImageRecovery(CopyOfFiles(), options_, {call}).status().ok())
+      Fail("the log opens although it cannot make what it has found durable");
+  }
+
+  // One failed or wrong read may stop a start, but must not cost any data or vote.
+  void CheckWrongReads() {
+    Sync(Seconds(2));
+    uint64_t reads = 0, wrong = UINT64_MAX;
+    const auto spoil = [&](std::string* bytes) {
+      if (reads++ != wrong || bytes->empty()) return absl::OkStatus();
+      if (random_.Below(3) == 0) return absl::DataLossError("input/output error");
+      ++(*bytes)[random_.Below(bytes->size())];
+      return absl::OkStatus();
+    };
+    ImageRecovery(CopyOfFiles(), options_, {.on_read = spoil}).status().IgnoreError();
+    // The last reads of a start are those of the end of the log.
+    const uint64_t total = std::exchange(reads, 0);
+    wrong = total - 1 - random_.Below(random_.Below(2) == 0 ? 2 : total);
+    const bool knew_all = log_->generations().knows_all;
+    Open(ImageRecovery(CopyOfFiles(), options_, {.on_read = spoil}).image());
+    if (log_->generations().knows_all != knew_all) Fail("one wrong read costs the log its votes");
+  }
+
+  DiskImage CopyOfFiles() const {
+    DiskImage image = recovery_->image();
+    for (auto& [name, file] : image) file = file->Clone();
+    return image;
   }
 
   storage::StoreOptions options_;

@@ -16,7 +16,8 @@ namespace paxosstore::sim {
 
 ORACLE_PROMISE(kLogWorksName, "the log does its background work",
                "A log writes a usable hint for each full segment, attests and records its end when "
-               "it is idle, and keeps its files in proportion to its live data.");
+               "it is idle, and keeps its files in proportion to its live data. It reports the "
+               "errors of its disk, and survives one wrong read.");
 
 // Checks the oracle on the undamaged `image`, whose content `shadow` describes. Returns false
 // without a check if the log is so large that the check would slow the run down, or may have been
