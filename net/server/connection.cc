@@ -235,8 +235,8 @@ void Connection::ReadAhead() {
   if (session_.user.empty()) return WatchLogin();
   CountReadAhead(in_.bytes().size());
   constexpr auto kAlwaysReadAhead = THRESHOLD(kOwnReadAheadBytes, size_t{64} << 10);
-  if (read_ahead_ > kAlwaysReadAhead && core_->shared->read_ahead > core_->options.read_ahead_max)
-    return;
+  const auto total_max = THRESHOLD(kReadAheadBytes, core_->options.read_ahead_max);
+  if (read_ahead_ > kAlwaysReadAhead && core_->shared->read_ahead.load() > total_max) return;
   if (session_.waits.has_value() || (waiting_writable_ && !input_ended_)) Read();
 }
 

@@ -7,8 +7,37 @@
 #include "sim/store/clients/resp/audit.h"
 
 namespace paxosstore::sim::resp {
+namespace {
 
 using absl::StrCat;
+
+// Sends `bytes` on a connection that is blocked, or reads no reply meanwhile. The node must take
+// 128 KiB of them, and stop before 512 KiB.
+void SendWithoutReading(Auditor& audit, size_t bytes) {
+  Connection& connection = audit.Connect();
+  audit.Exchange(connection, {{{"EXISTS", "resp:none"}, ":0"}, {{"CONFIG", "RESETSTAT"}}});
+  const bool pauses_early = IS_LOWERED(kPausingOutputBytes);
+  Queries queries = {{{"BLPOP", "resp:none", "0"}}};
+  if (pauses_early || (audit.settings.output_max == 0 && audit.random.Below(2) == 0)) {
+    queries.assign(pauses_early ? 8 : 24,
+                   {{"EVAL", "return string.rep(string.rep('x', 256), 256)", "0"}});
+  }
+  constexpr int64_t kBytes = 128 << 10;
+  queries.push_back({{"ECHO", std::string(bytes, 'x')}});
+  Manner manner = audit.patiently;
+  manner.read_after = Seconds(60);
+  connection.Start(queries, manner);
+  const Instant began = audit.client.now();
+  const auto taken = [&] { return audit.Info("stats")["total_net_input_bytes"]; };
+  audit.AwaitEqual([&] { return std::min(taken(), kBytes); }, kBytes,
+                   "the number of bytes that were read ahead");
+  if (bytes > kBytes) audit.client.Sleep((audit.client.now() - began) * 5);
+  audit.Require(taken() < 4 * kBytes, "a limit on the bytes that are read ahead");
+  connection.HangUp(Hangup::kReset);
+  audit.AwaitInfo("clients", "connected_clients", 1);
+}
+
+}  // namespace
 
 // The commands in flight are limited for one long pipeline, and for many connections together.
 void AuditAdmission(Auditor& audit) {
@@ -123,25 +152,9 @@ void AuditLoginBudget(Auditor& audit) {
                 "a pause after too many connections or commands without a login");
 }
 
-// A node takes a whole pipeline from a client that is blocked, or that reads no reply meanwhile.
 void AuditReadAhead(Auditor& audit) {
-  Connection& connection = audit.Connect();
-  audit.Exchange(connection, {{{"EXISTS", "resp:none"}, ":0"}});
-  const bool pauses_early = IS_LOWERED(kPausingOutputBytes);
-  Queries queries = {{{"BLPOP", "resp:none", "0"}}};
-  if (pauses_early || (audit.settings.output_max == 0 && audit.random.Below(2) == 0)) {
-    queries.assign(pauses_early ? 8 : 24,
-                   {{"EVAL", "return string.rep(string.rep('x', 256), 256)", "0"}});
-  }
-  constexpr int64_t kBytes = 128 << 10;
-  queries.push_back({{"ECHO", std::string(kBytes, 'x')}});
-  Manner manner = audit.patiently;
-  manner.read_after = Seconds(60);
-  connection.Start(queries, manner);
-  audit.AwaitEqual([&] { return std::min(audit.Info("stats")["total_net_input_bytes"], kBytes); },
-                   kBytes, "the number of bytes that were read ahead");
-  connection.HangUp(Hangup::kReset);
-  audit.AwaitInfo("clients", "connected_clients", 1);
+  if (IS_LOWERED(kReadAheadBytes)) SendWithoutReading(audit, 512 << 10);
+  SendWithoutReading(audit, 128 << 10);
 }
 
 // The cache has one part for scripts that were named by SHA1, and one for the others. Each part

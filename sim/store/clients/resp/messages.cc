@@ -181,7 +181,9 @@ bool WasUndone(const model::Reply& reply) {
 Queries DrawScript(const RespClient& client, const std::string& channel, const std::string& number,
                    bool is_named, RandomStream& random) {
   const std::string key = absl::StrCat("resp:announced:", is_named ? client.number() : 0);
-  const uint64_t form = random.Below(std::size(kScriptEndings) + (is_named ? 1 : 2));
+  // A named script without keys is rare, because its refusal ends the publisher's connection.
+  const bool needs_key = is_named && random.Below(4) != 1;
+  const uint64_t form = random.Below(std::size(kScriptEndings) + (needs_key ? 1 : 2));
   if (form < std::size(kScriptEndings)) {
     const std::string source = absl::StrCat(kPublishCall, kScriptEndings[form]);
     return {{{"EVAL", source, "1", key, channel, number}, ":|-ERR"}};
