@@ -290,6 +290,59 @@ class ForwardedWrites final : public Oracle {
 };
 STORE_ORACLE_PART(ForwardedWrites, "forwarding rules");
 
+// A wrong refusal shows only if the write takes effect. So ForwardedRefusals checks the claim: a
+// node refuses a write only after each replica to which it has sent that write has refused it.
+class ForwardedRefusals final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
+
+  void OnProcessEnd(ObservedReplica& self) override { writes_[self].clear(); }
+
+  // Only the id that its client has set connects a request with its queries.
+  void OnRequest(const ServedCall& call, const Request& request) override {
+    if (request.id.IsNamedByClient() && MayWrite(request) && !MayWait(request))
+      writes_[*call.replica][call.ticket].id = request.id;
+  }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    const auto* query = std::get_if<ForwardQuery>(&message.body);
+    if (query == nullptr || query->fetch.has_value()) return;
+    const auto has_id = [&id = query->request.id](const auto& one) {
+      return one.second.id.client == id.client && one.second.id.sequence == id.sequence;
+    };
+    auto& writes = writes_[cluster().replica(hop.from, hop.shard)];
+    if (std::ranges::count_if(writes, has_id) == 1)
+      std::ranges::find_if(writes, has_id)->second.in_doubt.insert(query->round);
+  }
+
+  void OnDeliver(const Hop& hop, const Message& message) override {
+    const auto* reply = std::get_if<ForwardReply>(&message.body);
+    if (reply == nullptr ||
+        (reply->result.outcome != Outcome::kRefused && reply->result.outcome != Outcome::kExpired))
+      return;
+    for (auto& [ticket, write] : writes_[cluster().replica(hop.to, hop.shard)])
+      write.in_doubt.erase(reply->round);
+  }
+
+  void OnResult(const ServedCall& call, const Result& result) override {
+    const auto write = writes_[*call.replica].extract(call.ticket);
+    if (write.empty() || write.mapped().in_doubt.empty() || result.outcome != Outcome::kRefused)
+      return;
+    Fail(*call.replica, "refuses a forwarded write that may take effect: " +
+                            RequestInWords(write.mapped().id, call.object));
+  }
+
+ private:
+  struct Write {
+    RequestId id;
+    std::set<uint64_t> in_doubt;  // the ids of its queries that were not refused
+  };
+
+  PerReplica<std::map<uint64_t, Write>> writes_;  // the open writes by their tickets
+};
+STORE_ORACLE_PART(ForwardedRefusals, "forwarding rules");
+
 // ForwardedFailures checks how a node reacts when a forwarded request fails:
 //
 // 1. After the first replica's refusal it asks another one, unless the refusal is final.
