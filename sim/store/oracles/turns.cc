@@ -2,13 +2,16 @@
 // write the same object (core/replica/requests/fairness.h). It checks writes of strings that have a
 // client's request id, while the members stay the same and nothing fails.
 //
-// 1. A write does not expire while it waits, unless its replica has skipped an entry.
+// 1. A write does not expire while it waits, unless its replica has skipped an entry, or an entry
+//    has an answer that is too large to be remembered at all.
 // 2. A replica whose write is passed over for `resend_after` claims the next entry.
 // 3. The replica with the oldest claim does not wait for younger ones.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
@@ -71,6 +74,14 @@ class TurnsRules final : public Oracle {
       FailAt(node, name, "has seen every entry, but lets a write expire: " + result.reason);
   }
 
+  void OnProposing(const Value& value, const Request& request,
+                   const std::vector<model::Reply>& replies) override {
+    const size_t bytes_max = std::max(THRESHOLD(kSmallAnswerBytes, size_t{1} << 10).value(),
+                                      THRESHOLD(kRememberedAnswerBytes, size_t{4} << 20).value());
+    if (IS_LOWERED(kRememberedAnswerBytes) && model::EncodeReplies(replies).size() > bytes_max)
+      with_huge_answers_.emplace(request.object, value.id);
+  }
+
   void OnChosen(NodeId node, const ObjectTrack& track, EntryId entry, const Value& value) override {
     const std::string& name = track.name;
     const auto found = objects_.find(name);
@@ -81,6 +92,11 @@ class TurnsRules final : public Oracle {
     Replica& replica = object.replicas[node];
     if (std::exchange(replica.version, entry).Next() != entry) {
       for (auto& [ticket, write] : replica.writes) write.must_not_expire = false;
+    }
+    if (!with_huge_answers_.empty() && with_huge_answers_.contains({name, value.id})) {
+      for (auto& [ticket, write] : replica.writes)
+        tally().ExemptIf(std::exchange(write.must_not_expire, false),
+                         "an answer was too large to be remembered");
     }
     const auto served = replica.others.find(value.id.proposer);
     if (served != replica.others.end() && served->second.since < entry)
@@ -228,6 +244,7 @@ class TurnsRules final : public Oracle {
   // The sequence number of each client's last write.
   std::map<ClientId, uint64_t> sequences_;
   std::optional<Instant> members_changed_at_;
+  std::set<std::pair<std::string, ProposalId>> with_huge_answers_;
 };
 STORE_ORACLE(TurnsRules, "writers take turns",
              "A write that waits for a busy object neither expires nor starves.");
