@@ -86,6 +86,8 @@ absl::Status ValueReader::ReadFromDisk(std::string_view name, const Element::Sta
     }
     if (read.ok() && TakeValue(name, state, value)) return read;
   }
+  // If the host now drops the object, no merge reads the damage before the segment is freed.
+  if (Segment* const segment = segments_->Find(state.segment)) segment->damaged = true;
   return segments_->Damage(state.segment, state.offset,
                            read.ok() ? "element: checksum mismatch" : std::string(read.message()));
 }

@@ -195,6 +195,18 @@ TEST(Quarantine, HasAMainFileWithABadSector) {
   EXPECT_GT(filled.CountFiles("damaged-md-main-"), 0);
 }
 
+TEST(Quarantine, HasSegmentsOfBitcaskInWhichAReadHasFoundDamage) {
+  Filled filled(Bitcask());
+  filled.Fill(1, 2000);
+  for (const uint64_t offset : {150, 200, 250}) filled.Inject("bitcask-0", offset);
+  StorageEngine& engine = filled.machine.engine();
+  std::string value;
+  for (uint64_t i = 0; i < 2000; ++i) engine.Get(NameOf(0), NameOf(i), &value).IgnoreError();
+  ASSERT_TRUE(engine.Drop(NameOf(0)).ok() && filled.machine.Flush().ok() &&
+              filled.machine.Settle());
+  EXPECT_GT(filled.CountFiles("damaged-bitcask-"), 1);
+}
+
 TEST(Quarantine, HasSegmentsOfBitcaskInWhichAStartHasFoundDamage) {
   Filled filled(Bitcask());
   filled.Fill(1, 200);
