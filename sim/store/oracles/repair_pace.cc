@@ -6,11 +6,13 @@
 // 3. A replica that has had no requests for some seconds asks for no slowdown.
 // 4. While a replica fetches all objects at `inventory_rate`, anti-entropy does not speed up and
 //    overtake that fetch.
+// 5. A state transfer obeys `inventory_rate`, unless it has to catch up with new keys.
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/fault_free.h"
@@ -31,6 +33,25 @@ class RepairPaceRules final : public Oracle {
 
   void OnStart(NodeId node) override {
     for (const ShardId shard : cluster().shards()) replicas_.erase({node, shard});
+  }
+
+  void OnMembers(NodeId node, ShardId shard, const Configuration&) override {
+    replicas_[{node, shard}].members_since = Now();
+  }
+
+  void OnTakenOver(ObservedReplica& self, ConfigurationId) override {
+    // A transfer sees new keys only from one page of its listing to the next.
+    const bool has_pages = self.book().ledger().objects().size() > kSmallStepObjects ||
+                           IS_LOWERED(kListedNames) || IS_LOWERED(kListedBytes) ||
+                           IS_LOWERED(kListingLooks);
+    if (self.shard() == nullptr ||
+        !tally("state transfer").JudgedUnless(has_pages, "the transfer may chase new keys"))
+      return;
+    const auto objects = static_cast<int64_t>(self.shard()->membership().objects_taken);
+    const Duration took = Now() - replicas_[{self.node(), self.shard_id()}].members_since;
+    // The factor allows for a fast clock.
+    if (took * 2 < Seconds(1) * objects / std::max(settings_.inventory_rate, 1u))
+      Fail(self, "transfers " + std::to_string(objects) + " objects in only " + ToString(took));
   }
 
   void OnDeliver(const Hop& hop, const Message& message) override {
@@ -85,6 +106,7 @@ class RepairPaceRules final : public Oracle {
     uint64_t requests = 0;
     // The replica has finished no request since this time.
     Instant requests_since;
+    Instant members_since;
   };
 
   bool IsFresh(const Peer& peer) const {
