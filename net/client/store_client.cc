@@ -71,6 +71,16 @@ absl::StatusOr<Reply> Exchange(net::RespClient& node,
   return std::move(refused != replies->end() ? *refused : replies->back());
 }
 
+// Sends a command that prepares the connection. Returns Unavailable if the node is too busy or is
+// stopping, so that another node is tried.
+absl::StatusOr<Reply> SetUpConnection(net::RespClient& node, const StoreClient::Words& command) {
+  ASSIGN_OR_RETURN(Reply reply, Exchange(node, {command}));
+  for (const char* refusal : {"OVERLOADED", "LOADING", "ERR max number of clients"}) {
+    if (reply.text.starts_with(refusal)) return absl::UnavailableError(reply.text);
+  }
+  return reply;
+}
+
 // A single command is sent without MULTI, so its reply is not yet an array of replies.
 absl::StatusOr<Reply> AsTransaction(absl::StatusOr<Reply> reply, size_t commands) {
   if (commands != 1 || !reply.ok() || reply->kind == Reply::Kind::kError) return reply;
@@ -121,22 +131,19 @@ absl::Status StoreClient::Prepare() {
     if (!wire_->ok()) return absl::UnavailableError(wire_->error());
     if (!options_.password.empty()) {
       ASSIGN_OR_RETURN(const Reply reply,
-                       Exchange(*wire_, {Words{"AUTH", options_.user, options_.password}}));
-      if (reply.text.starts_with("OVERLOADED") || reply.text.starts_with("LOADING"))
-        return absl::UnavailableError(reply.text);
+                       SetUpConnection(*wire_, {"AUTH", options_.user, options_.password}));
       if (reply.kind == Reply::Kind::kError) return absl::UnauthenticatedError(reply.text);
     }
     if (options_.restores)
-      RETURN_IF_ERROR(Exchange(*wire_, {Words{"CLUSTER", "RESTORE"}}).status());
+      RETURN_IF_ERROR(SetUpConnection(*wire_, {"CLUSTER", "RESTORE"}).status());
     if (database_ != 0) {
       ASSIGN_OR_RETURN(const Reply reply,
-                       Exchange(*wire_, {Words{"SELECT", std::to_string(database_)}}));
-      if (reply.text.starts_with("OVERLOADED")) return absl::UnavailableError(reply.text);
+                       SetUpConnection(*wire_, {"SELECT", std::to_string(database_)}));
       if (reply.kind == Reply::Kind::kError) return absl::NotFoundError(reply.text);
     }
   }
   if (fetched_at_.has_value() && Now() - *fetched_at_ < kFetchTokenAfter) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const Reply token, Exchange(*wire_, {Words{"CLIENT", "TOKEN"}}));
+  ASSIGN_OR_RETURN(const Reply token, SetUpConnection(*wire_, {"CLIENT", "TOKEN"}));
   fetched_at_ = Now();
   // An older node answers with an error.
   if (token.kind == Reply::Kind::kInteger)

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "net/client/resp_client.h"
 #include "net/client/store_client.h"
 #include "net/system/real_system.h"
 #include "tests/integration/node_process.h"
@@ -114,6 +115,16 @@ TEST(StoreClientTest, RenewsATokenThatIsTooOldUnlessItWasNoted) {
   EXPECT_EQ(store.Do({"INCR", "n"}).value(), Reply::Integer(34));
   EXPECT_TRUE(absl::IsUnavailable(noting.Do({"INCR", "n"}).status()));
   EXPECT_EQ(noting.Do({"INCR", "n"}).value(), Reply::Integer(35));
+}
+
+TEST(StoreClientTest, SelectsItsDatabaseAtAnotherNodeIfOneRefusesClients) {
+  TestCluster cluster(3);
+  cluster.StartAll();
+  net::RespClient only(net::RealSystem(), "127.0.0.1", cluster.resp_port(1), Seconds(10));
+  ASSERT_EQ(only.Call({"CONFIG", "SET", "maxclients", "1"}), Reply::Ok());
+  StoreClient store(net::RealSystem(), At(cluster));
+  store.Select(1);
+  EXPECT_EQ(store.Do({"INCR", "n"}).value(), Reply::Integer(1));
 }
 
 TEST(StoreClientTest, TellsWhetherACommandWasDone) {
