@@ -215,6 +215,8 @@ void WithClientOptions(OperatorDesk& desk,
   for (const NodeId node : cluster.status().settled_members())
     options.nodes.push_back({cluster.status().AddressOf(node).address, kClientPort});
   options.password = cluster.options().server.password;
+  // A node answers UNKNOWN only after its own time-out.
+  options.timeout = cluster.world().shard->request_timeout + Seconds(2);
   options.attempts_max = 8;
   options.pause = Milliseconds(10);
   use(system, options);

@@ -38,7 +38,9 @@ bool InsistOnHealth(OperatorDesk& desk) {
 }
 
 std::string DrawMemberAddress(OperatorDesk& desk) {
-  return ToString(desk.cluster().status().AddressOf(DrawMember(desk)));
+  const Endpoint member = desk.cluster().status().AddressOf(DrawMember(desk));
+  if (desk.Draw("operator's form of an address").Below(8) != 7) return ToString(member);
+  return "[" + member.address + "]:" + std::to_string(member.port);
 }
 
 std::vector<NodeId> AnsweringNodes(NodeCluster& cluster) {

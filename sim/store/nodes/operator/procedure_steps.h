@@ -34,7 +34,7 @@ absl::Status StatusOf(const ProcessEnd& end);
 // Repeats `paxosctl health` as Insist does.
 bool InsistOnHealth(OperatorDesk& desk);
 
-// Returns "address:port" of a random settled member.
+// Returns "address:port" or "[address]:port" of a random settled member.
 std::string DrawMemberAddress(OperatorDesk& desk);
 // Returns the nodes that serve and are not paused. Asking another one would only cost time.
 std::vector<NodeId> AnsweringNodes(NodeCluster& cluster);

@@ -10,6 +10,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
+#include "sim/store/nodes/operator/application.h"
 #include "sim/store/nodes/operator/cluster_changes.h"
 #include "sim/store/nodes/operator/machine_setup.h"
 #include "sim/store/nodes/operator/node_requests.h"
@@ -101,6 +102,11 @@ class ReportAudit {
     Await([&] { return FindFlawInStatus(); });
     if (cluster_.world().old_data_format == 0) Await([&] { return FindFlawInStopCheck(asked); });
     if (members_.size() < 3) return;
+    if (unserved > 0 && random_.Below(3) == 0) {
+      RequireRefusal(desk_,
+                     {{"backup", DrawMemberAddress(desk_), WorkPath("backup"), "--timeout", "1"}},
+                     "slots without a majority");
+    }
     // Even a move that changes nothing needs the confirmation of a quorum of each group.
     AwaitCode(
         unserved > 0 ? 1 : 0, "move-slots",
@@ -216,9 +222,16 @@ class ReportAudit {
     desk_.Act([&] { cluster_.Resume(silent); });
   }
 
+  // Kills members while the application has a request in progress.
   void StopMembers() {
     down_ = DrawMembers(std::min<size_t>(members_.size() - 1, 3));
     if (random_.Below(4) == 0) AskBesideSilentNode(*down_.begin());
+    bool has_ended = false;
+    const std::unique_ptr<Thread> application = desk_.system().StartThread([&] {
+      RunApplication(desk_);
+      has_ended = true;
+    });
+    desk_.Sleep(DrawFaultTime(desk_) / 4);
     std::map<NodeId, Computer::Command> commands;
     desk_.Act([&] {
       for (const NodeId node : cluster_.nodes()) {
@@ -227,6 +240,7 @@ class ReportAudit {
         cluster_.KillProcess(node);
       }
     });
+    desk_.WaitUntil([&] { return has_ended; }, paxsim::kForever);
     JudgeReports();
     if (const NodeId dead = *down_.begin(); down_.size() == 1) RemoveClusterNode(desk_, dead);
     for (auto& [node, command] : commands) EnableNode(desk_, node, std::move(command));
