@@ -5,6 +5,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
+#include "core/base/threshold.h"
 #include "sim/store/clients/resp/connection_model.h"
 
 namespace paxosstore::sim::resp {
@@ -32,11 +33,18 @@ Auditor::Auditor(RespClient* of, NodeId at) : client(*of), node(at) {
   for (const NodeId id : client.cluster().Nodes()) {
     if (id != node && client.cluster().IsSettledMember(id)) peers.push_back(id);
   }
+}
+
+void Auditor::ClearNode() {
   // A fault excuses a missing reply, but the node keeps the connection until it has one.
   const auto count_unfinished = [this] {
     const Words lines = absl::StrSplit(Ask({{"CLIENT", "LIST"}, "$"}).text, '\n');
     return std::ranges::count_if(lines, [](const std::string& line) {
-      return FitsPattern(line, "* idle=[1-9]* flags=[NP] * omem=0 * in-flight=[1-9]*");
+      // A finished command is listed too if the unsent replies exceed one write.
+      const char* const much =
+          IS_LOWERED(kReplyWriteBytes) ? "* omem=[1-9][0-9]*" : "* omem=??????* events=*";
+      return FitsPattern(line, "* idle=[1-9]* flags=[NP] * in-flight=[1-9]*") &&
+             !FitsPattern(line, much);
     });
   };
   AwaitEqual(count_unfinished, 0, "the number of connections with old, unfinished commands");
@@ -51,16 +59,21 @@ std::vector<model::Reply> Auditor::Exchange(Connection& connection, const Querie
   manner.is_dependent = true;
   for (Answer& answer : connection.Exchange(queries, manner)) {
     if (!answer.ok()) {
-      Require(IsError(answer.reply, ""), "a reply to " + Shown(queries[replies.size()]));
-      throw Undecided{"the store has refused a request"};
+      const model::Reply& error = answer.reply;
+      Require(IsError(error, "") &&
+                  !HasShape(error, "-CLUSTERDOWN|-LOADING|-OVERLOADED not done: too many clients"),
+              "a result for " + Shown(queries[replies.size()]) + ", not " + ToString(error));
+      throw Undecided{IsError(error, "MOVED")
+                          ? "the node does not hold a key"
+                          : "a replica has refused a request, or has timed out"};
     }
     replies.push_back(std::move(answer.reply));
   }
   return replies;
 }
 
-std::shared_ptr<std::map<size_t, Answer>> Auditor::StartCrowd(const std::vector<Queries>& pipelines,
-                                                              Greeting greeting) {
+std::shared_ptr<std::map<size_t, Answer>> Auditor::StartMany(const std::vector<Queries>& pipelines,
+                                                             Greeting greeting) {
   const auto ended = std::make_shared<std::map<size_t, Answer>>();
   for (size_t i = 0; i < pipelines.size(); ++i) {
     Connect(greeting).Start(pipelines[i], patiently,
@@ -98,39 +111,46 @@ void Auditor::AwaitEqual(absl::FunctionRef<int64_t()> read, int64_t expected,
 }
 
 void RunAudit(RespClient& client) {
-  constexpr struct {
+  const ClusterFacts& cluster = client.cluster();
+  const NodeId node = client.DrawNode();
+  const bool has_peers = std::ranges::count_if(cluster.Nodes(), [&](NodeId id) {
+                           return cluster.IsSettledMember(id);
+                         }) >= 3;
+  const struct {
     const char* name;
     void (*run)(Auditor&);
     uint64_t one_run_in;  // The more a part costs, the fewer runs have it.
-  } kParts[] = {{"subscriptions", AuditSubscriptions, 1},
-                {"keys", AuditKeys, 4},
-                {"statistics", AuditStatistics, 3},
-                {"syntax", AuditSyntax, 2},
-                {"admission", AuditAdmission, 6},
-                {"maxclients", AuditClientLimit, 4},
-                {"the script cache", AuditScriptCache, 2},
-                {"the size of transactions", AuditTransactionSize, 64},
-                {"the idle timeout", AuditIdleTimeout, 24},
-                {"unread replies", AuditReadAhead, 16},
-                {"the budget for logins", AuditLoginBudget, 4},
-                {"a stalled peer", AuditStalledPeer, 8},
-                {"a lost majority", AuditLostMajority, 7},
-                {"a stop", AuditStop, 12}};
-  const NodeId node = client.DrawNode();
-  for (const auto& part : kParts) {
-    if (client.Details().Below(part.one_run_in) + 1 != part.one_run_in) continue;
-    const bool is_quiet =
-        client.cluster().QuietSince(client.now()) && client.cluster().IsSettledMember(node);
-    if (client.tally(kAuditName).ExemptIf(!is_quiet, "the cluster is not quiet")) continue;
+    bool applies = true;
+  } parts[] = {{"subscriptions", AuditSubscriptions, 1},
+               {"keys", AuditKeys, 4},
+               {"statistics", AuditStatistics, 3},
+               {"syntax", AuditSyntax, 2},
+               {"admission", AuditAdmission, 6},
+               {"maxclients", AuditClientLimit, 4},
+               {"the script cache", AuditScriptCache, 2, IS_LOWERED(kCachedScriptBytes)},
+               {"the size of transactions", AuditTransactionSize, 64},
+               {"the idle timeout", AuditIdleTimeout, 24},
+               {"unread replies", AuditReadAhead, 16},
+               {"the budget for logins", AuditLoginBudget, 4, !cluster.settings().password.empty()},
+               {"a stalled peer", AuditStalledPeer, 8, has_peers},
+               {"a lost majority", AuditLostMajority, 7, has_peers},
+               {"a stop", AuditStop, 12}};
+  for (const auto& part : parts) {
+    if (client.Details().Below(part.one_run_in) + 1 != part.one_run_in || !part.applies) continue;
+    // A signal disturbs the cluster for the rest of the run, so no part has to undo one.
+    const bool is_quiet = cluster.QuietSince(client.now()) && cluster.IsSettledMember(node);
+    paxsim::Tally& tally = client.tally(absl::StrCat(kAuditName, ": ", part.name).c_str());
+    if (tally.ExemptIf(!is_quiet, "the cluster is not quiet")) continue;
     try {
       Auditor audit(&client, node);
+      audit.ClearNode();
       part.run(audit);
-      client.tally(kAuditName).Judged();
+      tally.Judged();
     } catch (const WrongReply& wrong) {
       return client.Report(wrong.oracle, absl::StrCat("the audit of ", part.name, " at node ",
                                                       node.value(), " expected ", wrong.what));
     } catch (const Undecided& undecided) {
-      client.tally(kAuditName).Exempt(undecided.reason);
+      tally.Exempt(undecided.reason);
     }
   }
   client.Sleep({});  // Even an operation that has sent nothing ends in an event of its own.

@@ -15,14 +15,15 @@ namespace paxosstore::sim::resp {
 using InfoNumbers = std::map<std::string, int64_t>;
 InfoNumbers ParseInfoNumbers(const std::string& text);
 
-// The means of one part of the audit. Its functions block, and end the part with an exception if a
-// check fails or cannot be made.
+// An Auditor has the connections and checks that one part of the audit needs. Its functions block,
+// and end the part with an exception if a check fails or cannot be made.
 class Auditor {
  public:
-  // Connects to `node`, and requires that it finishes all commands that do not block. Then closes
-  // its other connections, lifts its limits on them, and resets its statistics.
   Auditor(RespClient* client, NodeId node);
 
+  // Requires that the node finishes all commands that do not block. Then closes its other
+  // connections, lifts its limits on them, and resets its statistics.
+  void ClearNode();
   Connection& Connect(Greeting greeting = Greeting::kResp2) { return client.Own(node, greeting); }
   // Sends a pipeline, and returns its replies. The part is exempt if the store refuses a request.
   std::vector<model::Reply> Exchange(Connection& connection, const Queries& queries);
@@ -30,8 +31,8 @@ class Auditor {
   InfoNumbers Info(const char* section) { return ParseInfoNumbers(Ask({{"INFO", section}}).text); }
   // Sends each pipeline on a new connection, without blocking. The result gains the last answer of
   // each pipeline that ends, under the pipeline's index.
-  std::shared_ptr<std::map<size_t, Answer>> StartCrowd(const std::vector<Queries>& pipelines,
-                                                       Greeting greeting = Greeting::kResp2);
+  std::shared_ptr<std::map<size_t, Answer>> StartMany(const std::vector<Queries>& pipelines,
+                                                      Greeting greeting = Greeting::kResp2);
   void Signal(NodeId target, RespClients::Signal signal);
   // Draws the requests of one form in a section of server.grammar.
   Queries Draw(std::string_view section);
@@ -41,6 +42,9 @@ class Auditor {
   void RequireEqual(int64_t seen, int64_t expected, const std::string& what) const;
   // Requires that `read` returns `expected` within a few seconds.
   void AwaitEqual(absl::FunctionRef<int64_t()> read, int64_t expected, const std::string& what);
+  void AwaitClosed(const Connection& connection, const std::string& whose) {
+    AwaitEqual([&] { return !connection.closed(); }, 0, "the open connections of " + whose);
+  }
   void AwaitInfo(const char* section, const std::string& name, int64_t expected) {
     AwaitEqual([&] { return Info(section)[name]; }, expected, name);
   }

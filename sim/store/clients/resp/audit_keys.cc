@@ -24,10 +24,11 @@ void RequireListing(Auditor& audit, Words words, const AuditedNames& expected) {
       page = model::Reply(page.items[1]);
     }
     for (size_t i = 0; i < page.items.size(); i += step) found.insert(page.items[i].text);
-    // The fields of a small hash have different places, so a page need not grow much.
+    // Only a large hash has pages that grow far beyond COUNT.
     audit.Require(step == 1 || page.items.size() <= 2 * (std::stoul(words.back()) + 2),
                   "HSCAN to respect its COUNT");
   }
+  audit.Require(words[0] == "KEYS" || words[step] == "0", "no cursor twice");
   audit.Require(found == expected,
                 StrCat(absl::StrJoin(words, " "), " to list {", absl::StrJoin(expected, " "),
                        "}, not {", absl::StrJoin(found, " "), "}"));

@@ -12,7 +12,7 @@ namespace {
 using absl::StrCat;
 
 // Sends `bytes` on a connection that is blocked, or reads no reply meanwhile. The node must take
-// 128 KiB of them, and stop before 512 KiB.
+// at least 128 KiB of them, and less than 512 KiB.
 void SendWithoutReading(Auditor& audit, size_t bytes) {
   Connection& connection = audit.Connect();
   audit.Exchange(connection, {{{"EXISTS", "resp:none"}, ":0"}, {{"CONFIG", "RESETSTAT"}}});
@@ -44,31 +44,30 @@ void AuditAdmission(Auditor& audit) {
   const ServerSettings& settings = audit.settings;
   const Query write = {{"SET", "resp:admitted", std::string(100, 'v')}, "+OK"};
   const uint64_t node_max = settings.in_flight_max > 0 ? settings.in_flight_max : 1024;
-  uint64_t own_max = settings.pipeline_max > 0 ? settings.pipeline_max : 1024;
-  // CLIENT INFO also counts finished commands whose replies do not fit into one write.
-  if (!IS_LOWERED(kReplyWriteBytes)) {
-    own_max = std::min({own_max, std::max<uint64_t>(node_max, 16),
-                        THRESHOLD(kBytesInFlight, UINT64_MAX).value() / 100 + 1});
-  }
+  const uint64_t pipeline_max = settings.pipeline_max > 0 ? settings.pipeline_max : 1024;
+  const uint64_t own_max = std::min({pipeline_max, std::max<uint64_t>(node_max, 16),
+                                     THRESHOLD(kBytesInFlight, UINT64_MAX).value() / 100 + 1});
   Queries pipeline(std::min<uint64_t>(own_max + audit.random.Below(3), 20), write);
   pipeline.push_back({{"CLIENT", "INFO"}, "$"});
   const std::string line = audit.main.Exchange(pipeline, audit.patiently).back().reply.text;
-  audit.Require(FieldOfClient(line, "", "in-flight").value_or(own_max) < own_max,
+  // CLIENT INFO also counts finished commands whose replies have to wait for earlier ones.
+  const uint64_t limit = FieldOfClient(line, "", "omem") == 0u ? own_max : pipeline_max;
+  audit.Require(FieldOfClient(line, "", "in-flight").value_or(limit) < limit,
                 "fewer in flight: " + line);
 
   if (settings.in_flight_max == 0) return;
   const Instant began = audit.client.now();
-  const std::vector<Queries> crowd(32, {write});
-  const auto answers = audit.StartCrowd(crowd);
+  const std::vector<Queries> pipelines(32, {write});
+  const auto answers = audit.StartMany(pipelines);
   // A thread that becomes busy may exceed its share for a moment. Each shard has at most one.
   const auto most = static_cast<int64_t>(node_max) * audit.Info("consensus")["shards"] + 1;
-  while (answers->size() < crowd.size()) {
+  while (answers->size() < pipelines.size()) {
     audit.Require(audit.Info("clients")["commands_in_flight"] <= most, "fewer commands_in_flight");
     audit.client.Sleep((audit.client.now() - began) / 4);
   }
   int64_t refused = 0;
   for (const auto& [i, answer] : *answers) {
-    audit.Require(HasShape(answer.reply, "+|-"), "a reply to each client of a crowd");
+    audit.Require(HasShape(answer.reply, "+|-"), "a reply to each of many clients");
     refused += IsError(answer.reply, "OVERLOADED not done: too many clients");
   }
   audit.Require(refused == 0 || audit.client.now() - began > Milliseconds(100),
@@ -93,7 +92,7 @@ void AuditClientLimit(Auditor& audit) {
     counts["connected_clients"] += !is_full;
     counts["evicted_unauthenticated_clients"] += is_full && is_due;
     if (is_full && is_due) {
-      audit.AwaitEqual([&] { return anonymous[0]->closed(); }, 1, "the eviction of the oldest");
+      audit.AwaitClosed(*anonymous[0], "the oldest client without a login");
       anonymous.erase(anonymous.begin());
     }
     if (is_due && !logs_in) anonymous.push_back(&connection);
@@ -123,11 +122,12 @@ void AuditIdleTimeout(Auditor& audit) {
   audit.RequireEqual(info["blocked_clients"], 1, "blocked_clients");
   const int64_t rate = info["instantaneous_ops_per_sec"];
   audit.Require(0 < rate && rate < 100, StrCat("an instantaneous_ops_per_sec other than ", rate));
-  audit.Ask({{"CLIENT", "LIST"}, "~* name=blocked age=[1-9] idle=[1-9] flags=b *"});
+  audit.Ask(
+      {{"CLIENT", "LIST"},
+       "~* name= age=[1-9] idle=0 * name=blocked age=[1-9] idle=[1-9] flags=b * tot-cmds=4 *"});
 }
 
 void AuditLoginBudget(Auditor& audit) {
-  if (audit.settings.password.empty()) return;
   const auto anonymous = [&]() -> Connection& { return audit.Connect(Greeting::kNone); };
   // Before a login an argument may have 16 KiB, and a request twice as much.
   const std::string large(16 << 10, 'a');
@@ -138,9 +138,9 @@ void AuditLoginBudget(Auditor& audit) {
   const Instant began = audit.client.now();
   if (IS_LOWERED(kPendingLogins)) {
     const int64_t places = THRESHOLD(kPendingLogins, INT64_MAX);
-    const std::vector<Queries> crowd(static_cast<size_t>(places) + 2, {{{"PING"}, "-NOAUTH"}});
-    const auto answers = audit.StartCrowd(crowd, Greeting::kNone);
-    audit.client.Await([&] { return answers->size() == crowd.size(); });
+    const std::vector<Queries> pipelines(static_cast<size_t>(places) + 2, {{{"PING"}, "-NOAUTH"}});
+    const auto answers = audit.StartMany(pipelines, Greeting::kNone);
+    audit.client.Await([&] { return answers->size() == pipelines.size(); });
     audit.AwaitInfo("clients", "connected_clients", 1 + places);
     audit.AwaitInfo("stats", "evicted_unauthenticated_clients", 2);
   } else if (audit.random.Below(2) == 0) {
@@ -160,7 +160,6 @@ void AuditReadAhead(Auditor& audit) {
 // The cache has one part for scripts that were named by SHA1, and one for the others. Each part
 // evicts its least recently used script (net/README.md). Three of these scripts fit into a part.
 void AuditScriptCache(Auditor& audit) {
-  if (!IS_LOWERED(kCachedScriptBytes)) return;
   const std::string padding(THRESHOLD(kCachedScriptBytes, SIZE_MAX).value() / 4, '-');
   Words named, unnamed;
   Queries queries = {{{"SCRIPT", "FLUSH"}, "+OK"}};
@@ -186,7 +185,7 @@ void AuditScriptCache(Auditor& audit) {
 // No subscription of the run outlives its connection, at any node. Names have at most 64 KiB, and
 // their sum is limited too.
 void AuditSubscriptions(Auditor& audit) {
-  for (const NodeId peer : audit.peers) const Auditor cleans_up(&audit.client, peer);
+  for (const NodeId peer : audit.peers) Auditor(&audit.client, peer).ClearNode();
   const auto count = [&] {
     const auto replies = audit.Exchange(
         audit.main,
@@ -199,6 +198,11 @@ void AuditSubscriptions(Auditor& audit) {
       audit.client.Own(node).Ask({{"CLIENT", "KILL", "TYPE", "pubsub"}, ":"});
     audit.AwaitEqual(count, 0, "the number of names with subscribers");
   }
+  // A second connection is on another thread, if the node has one.
+  Connection& subscriber = audit.Connect();
+  subscriber.OnPush([](const model::Reply& reply) { return HasShape(reply, "~message a b"); });
+  audit.Exchange(subscriber, {{{"SUBSCRIBE", "a"}, "*3"}});
+  audit.Ask({{"PUBLISH", "a", "b"}, ":1"});
   if (!IS_LOWERED(kSubscribedBytes) || audit.random.Below(12) != 1) return;
   const std::string first(64 << 10, 'a'), second(64 << 10, 'b');  // Only one of them fits.
   audit.Exchange(audit.main, {{{"SUBSCRIBE", first + "a"}, "-ERR cannot subscribe"},
@@ -213,8 +217,10 @@ void AuditTransactionSize(Auditor& audit) {
   const Words script = {"EVAL", "return string.rep(string.rep('x', 512), 512)", "0"};
   Queries queries(128, {script, "+QUEUED"});
   queries[0] = {{"MULTI"}, "+OK"};
-  queries.push_back({script, "-ERR the transaction is too large"});
+  queries.push_back({{"ECHO", std::string(256 << 10, 'x')}, "-ERR the transaction is too large"});
   audit.Exchange(audit.main, queries);
+  audit.Require(IsError(audit.main.Exchange({{{"EXEC"}}}, audit.patiently)[0].reply, "EXECABORT"),
+                "EXECABORT");
 }
 
 }  // namespace paxosstore::sim::resp

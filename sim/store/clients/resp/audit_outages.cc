@@ -29,7 +29,7 @@ Duration TimeOfExchange(Auditor& audit, Connection& connection, const Queries& q
 void RequireErrors(Auditor& audit, const std::string& shape) {
   std::vector<Queries> forms;
   while (forms.size() < 8) forms.push_back(audit.Draw("audit: without a majority"));
-  const auto answers = audit.StartCrowd(forms);
+  const auto answers = audit.StartMany(forms);
   audit.client.Await([&] { return answers->size() == forms.size(); });
   for (const auto& [i, answer] : *answers) {
     audit.Require(HasShape(answer.reply, shape),
@@ -41,10 +41,10 @@ void RequireErrors(Auditor& audit, const std::string& shape) {
 void RequireOverload(Auditor& audit) {
   std::vector<Queries> reads;
   while (reads.size() < 32) reads.push_back({{{"GET", StrCat("resp:", reads.size())}}});
-  const auto answers = audit.StartCrowd(reads);
+  const auto answers = audit.StartMany(reads);
   audit.client.Sleep(Milliseconds(900));
   audit.Ask({{"PING"}, "+PONG"});
-  const auto late = audit.StartCrowd({reads[0]});
+  const auto late = audit.StartMany({reads[0]});
   audit.client.Sleep(Milliseconds(500));
   if (!answers->empty()) return;  // The requests have a short time-out, or were refused.
   audit.Require(!late->empty() && IsError(late->at(0).reply, "OVERLOADED not done: too many"),
@@ -60,7 +60,6 @@ void RequireOverload(Auditor& audit) {
 // A paused peer delays publishers and subscribers only once. Afterwards it gets all counts and
 // messages, or disconnects its subscribers if the messages were not kept.
 void AuditStalledPeer(Auditor& audit) {
-  if (audit.peers.size() < 2) return;
   const NodeId peer = audit.peers[audit.random.Below(audit.peers.size())];
   Connection &remote = audit.client.Own(peer), &local = audit.Connect();
   const auto received = std::make_shared<int64_t>();
@@ -95,18 +94,17 @@ void AuditStalledPeer(Auditor& audit) {
   Connection& counter = audit.client.Own(peer);
   const Queries channels = {{{"PUBSUB", "CHANNELS", "c?"}}};
   audit.AwaitEqual([&] { return HasShape(audit.Exchange(counter, channels)[0], "~c0 c7 c8"); }, 1,
-                   "the agreement of the peer's list of channels");
+                   "the peers with the right list of channels");
 }
 
 // Commands end with an error before the node has noticed the loss, and are refused afterwards.
 void AuditLostMajority(Auditor& audit) {
-  if (audit.peers.size() < 2) return;
   Connection& subscriber = audit.Connect();
   audit.Exchange(subscriber, {{{"SUBSCRIBE", "news"}, "*3"}});
   for (const NodeId peer : audit.peers) audit.Signal(peer, RespClients::Signal::kPause);
   if (audit.settings.in_flight_max > 0) RequireOverload(audit);
   RequireErrors(audit, "-");
-  audit.AwaitEqual([&] { return subscriber.closed(); }, 1, "the disconnection of a subscriber");
+  audit.AwaitClosed(subscriber, "a subscriber");
   audit.AwaitInfo("stats", "disconnected_subscribers", 1);
   audit.client.Sleep(Seconds(1));  // Each shard notices the loss by itself.
   audit.AwaitInfo("clients", "commands_in_flight", 1);

@@ -30,10 +30,11 @@ class StatisticsAudit {
   }
 
  private:
-  // A pipeline. Its index is the name that its connection has meanwhile.
+  // Each pipeline first names its connection after its own index in `sent_`.
   struct Sent {
     Queries queries;
     int64_t us_max = 0;  // an upper bound on the time of each request, by the node's clock
+    int64_t unix_s = 0;
   };
 
   // Returns true if `query` is a write that must wait for a disk.
@@ -55,7 +56,8 @@ class StatisticsAudit {
       for (size_t j = 0; name == "exec" && j < replies[i].items.size(); ++j)
         CountCall(queued.at(j), replies[i].items[j]);
     }
-    sent_.push_back({std::move(queries), 2 * (audit_.client.now() - began).ns / 1000});
+    sent_.push_back({std::move(queries), 2 * (audit_.client.now() - began).ns / 1000,
+                     audit_.client.cluster().WallAt(began).ms / 1000});
     return replies;
   }
 
@@ -91,14 +93,20 @@ class StatisticsAudit {
                 std::ranges::equal(replies[3].items, newest(10)) &&
                 std::ranges::equal(replies[4].items, newest(some)),
             "LEN and GET to agree with the entries");
+    const size_t pipelines = sent_.size();
+    const std::string clients = Send(audit_.main, {{{"CLIENT", "LIST"}, "$"}})[1].text;
     // An entry has an id, a time, a duration, words, an address, and the name of the connection.
     size_t next = 0;
-    for (size_t i = sent_.size(); i-- > 0 && next < slow_entries_max_;) {
+    for (size_t i = pipelines; i-- > 0 && next < slow_entries_max_;) {
       const size_t first = next;
       for (; next < log.size() && log[next].items.at(5).text == StrCat(i); ++next) {
         const std::vector<model::Reply>& entry = log[next].items;
         require(next == 0 || entry[0].integer + 1 == log[next - 1].items[0].integer, "falling ids");
         require(slow_us_ <= entry[2].integer && entry[2].integer <= sent_[i].us_max, "true times");
+        require(!audit_.client.cluster().ClockErrorMax().has_value() ||
+                    std::abs(entry[1].integer - sent_[i].unix_s) <= 1 + sent_[i].us_max / 1'000'000,
+                "true dates");
+        require(FitsPattern(clients, "* addr=" + entry[4].text + " *"), "the clients' addresses");
         const auto is_shown = [&](const Query& query) {
           const std::vector<model::Reply>& shown = entry[3].items;
           return shown.at(0).text == query.words[0] &&
@@ -120,12 +128,15 @@ class StatisticsAudit {
       if (FitsPattern(name, "errorstat_*") || FitsPattern(name, "cmdstat_*calls"))
         audit_.Require(counts_.contains(name), "no " + name);
     }
+    int64_t us_max = 0;
     for (const Sent& sent : sent_) {
+      us_max += sent.us_max;
       for (const Query& query : sent.queries) {
         const std::string name = "cmdstat_" + query.words[0] + ".usec";
         audit_.Require(!TakesTime(query) || info[name] > 0, "a positive " + name);
       }
     }
+    audit_.Require(info["cmdstat_set.usec"] <= us_max, "a smaller cmdstat_set.usec");
     audit_.Require(info["total_net_output_bytes"] > 0, "a positive total_net_output_bytes");
   }
 
