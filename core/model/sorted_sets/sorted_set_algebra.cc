@@ -86,7 +86,7 @@ std::optional<Reply> ParseCombination(std::string_view name, std::span<const std
     } else if (use == Use::kCount && EqualsIgnoreCase(args[i], "limit") && i + 1 < args.size()) {
       const int64_t limit = ParseInt64(args[i + 1]).value_or(-1);
       if (limit < 0) error = NegativeError("LIMIT");
-      if (limit > 0) request.most = static_cast<uint64_t>(limit);
+      request.most = limit > 0 ? static_cast<uint64_t>(limit) : Request().most;
       i += 2;
     } else {
       error = SyntaxError();
