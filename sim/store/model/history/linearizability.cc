@@ -108,7 +108,10 @@ HistoryVerdict DecideHistory(const std::vector<Operation>& operations,
   const bool has_versions = std::ranges::any_of(
       operations, [](const Operation& operation) { return operation.version != EntryId(); });
   const std::string hint = has_versions && !obstacle.empty() ? "\n    " + obstacle : "";
-  return {result.verdict, kBySearch, Explain(operations, result) + hint};
+  std::string text = Explain(operations, result) + hint;
+  // A zero byte in an argument would end the printed report.
+  for (size_t at = 0; (at = text.find('\0', at)) != text.npos;) text.replace(at, 1, "\\x00");
+  return {result.verdict, kBySearch, text};
 }
 
 Evidence FindEvidence(const std::vector<Operation>& operations, uint64_t budget) {
