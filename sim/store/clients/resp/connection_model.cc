@@ -199,7 +199,7 @@ bool ConnectionModel::IsPermitted(const Request& request) const {
   if (session_.user == "default" || request.Is(kScripting)) return true;
   if (request.Is(kAdminChanges) || request.Is(kAdminReads)) return false;
   if (session_.user == kReaderUser) {
-    if (request.Is("hscan")) return true;
+    if (request.Is("hscan") || words == Words{"xgroup", "HELP"}) return true;
     return request.is_data ? !reference::MayWrite(words[0])
                            : !request.Is("publish spublish client|once");
   }
