@@ -1,6 +1,7 @@
 paxosstore_library(sim_store_run
   SOURCES background_times.cc code_points.cc failover_phase.cc fault_plan.cc final_reads.cc
-    idle_phase.cc node_run.cc paths_phase.cc planted.cc repair_phase.cc run.cc scenario_run.cc shard_run.cc swarm.cc
+    idle_phase.cc interruption_phase.cc
+    node_run.cc paths_phase.cc planted.cc repair_phase.cc run.cc scenario_run.cc shard_run.cc swarm.cc
     swarm_bundles.cc swarm_clients.cc swarm_cluster.cc swarm_faults.cc swarm_focus.cc
     swarm_focus_members.cc swarm_focus_repair.cc swarm_focus_requests.cc swarm_stalls.cc swarm_storage.cc
     swarm_whole_nodes.cc thresholds.cc throttle_phase.cc waiters_phase.cc

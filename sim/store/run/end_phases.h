@@ -27,6 +27,9 @@ ORACLE_PROMISE(
 ORACLE_PROMISE(kShortPathsName, "requests take the shortest path",
                "An uncontended request takes only the round trips, messages and memory of its "
                "path, and is counted under that path.");
+ORACLE_PROMISE(kInterruptionsName, "interrupted requests go on",
+               "After lost messages or the stop of a proposer, a request ends within a few "
+               "resends, and a pending entry is settled.");
 ORACLE_PROMISE(kThrottleName, "repair yields to clients",
                "Repair slows down while clients are much slower than usual, and only then.");
 
@@ -49,8 +52,8 @@ bool SuitsFailoverPhase(const WorldOptions& options);
 void RunFailoverPhase(World& world, StoreInjector& injector, int cases);
 
 // Returns true if several nodes have one shard, the links have no jitter and a sync takes
-// kIdealSync. The latency of a request then shows its round trips. Only such a run has the next two
-// phases (DrawIdealRun).
+// kIdealSync. The latency of a request then shows its round trips. Only such a run has the next
+// three phases (DrawIdealRun).
 inline constexpr Duration kIdealSync = Nanoseconds(1500);
 bool HasIdealTiming(const WorldOptions& options);
 
@@ -63,6 +66,10 @@ void RunPathsPhase(World& world, NodeId absent);
 // unless repair is throttled exactly while the reads are slow. The repair may outlast the phase.
 // REQUIRES: the clients have stopped, and there are three nodes with one shard.
 void RunThrottlePhase(World& world, StoreInjector& injector);
+
+// Loses messages or pauses the proposer at a random step of a request for a new key, many times.
+// REQUIRES: the clients have stopped, and there is one shard.
+void RunInterruptionPhase(World& world, StoreInjector& injector);
 
 // Gives `node` a request for each command, whose first argument is its key. Returns the time until
 // all have succeeded, or the time limit of requests. The history does not record them.

@@ -260,6 +260,8 @@ void ShardRun::EndPhases() {
     RunPathsPhase(world_, NodeId(3));
     injector_.Inject({.at = world_.now(), .kind = faults::kResume, .node = NodeId(3)});
     Converge();
+    RunInterruptionPhase(world_, injector_);
+    Converge();
   }
   // This phase comes last, because its restarts would hide what the others look for.
   if (scenario_.failover && SuitsFailoverPhase(world_.options()) && can_run(kFailoverName)) {
