@@ -1,6 +1,7 @@
 // The invariants of the classes in this folder. They hold between any two events of a shard that
 // has not failed. The headers state them in words.
 #include "core/base/check.h"
+#include "core/base/threshold.h"
 #include "core/replica/membership/moved_slot_cleaner.h"
 #include "core/replica/membership/reconfiguration.h"
 #include "core/replica/membership/state_transfer.h"
@@ -9,6 +10,7 @@ namespace paxosstore {
 
 void Reconfiguration::CheckInvariants() const {
   CHECK(!is_member() || blank_ == Generations::kBlankWithoutNumber);
+  CHECK_LE(early_.size(), THRESHOLD(kEarlyMessages, SIZE_MAX).value());
   if (!early_.empty())
     CHECK_GT(static_cast<const Message&>(*early_.front().second).configuration,
              members_->configuration.id);
