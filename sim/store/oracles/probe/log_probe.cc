@@ -9,6 +9,7 @@
 #include "sim/store/oracles/probe/image_damage.h"
 #include "sim/store/oracles/probe/image_recovery.h"
 #include "sim/store/oracles/shadow/checked_log.h"
+#include "storage/entries/memory_file.h"
 #include "storage/inspect/verify_log.h"
 #include "storage/log/format.h"
 
@@ -66,7 +67,9 @@ class LogProbe {
         [](const std::string& name) { return !name.starts_with("probe:") || name == "probe:0"; });
     random_.Below(2) == 0 ? CheckCleaning() : CheckFullDisk();
     salvages || random_.Below(2) == 0 ? CheckFailingDisk() : CheckWrongReads();
+    options_.repair = true;
     Open(recovery_->image());
+    CheckScrubbing();
   }
 
  private:
@@ -78,7 +81,7 @@ class LogProbe {
     CHECK_MSG(recovery_->status().ok(), recovery_->status().ToString());
     log_ =
         NewCheckedLog(&recovery_->store(), &shadow_, &context_, [](std::string_view, EntryId) {});
-    log_->SetHooks({[](std::string_view) { return std::nullopt; }, [] {}});
+    log_->SetHooks({[](std::string_view) { return std::nullopt; }, [this] { ++forgotten_; }});
   }
 
   // Makes all writes durable, and then leaves the log idle for the given time.
@@ -239,6 +242,7 @@ class LogProbe {
     Choose("probe:0", std::string(options_.segment_bytes * 3 / 2, 'x'));
     recovery_->RunFor(Milliseconds(300));
     Choose("probe:1", "This record waits behind the large one.");
+    recovery_->RunFor(Seconds(2));
     recovery_->disk().set_free_bytes(UINT64_MAX);
     Sync(Seconds(1));
   }
@@ -332,6 +336,30 @@ class LogProbe {
     if (log_->generations().knows_all != knew_all) Fail("one wrong read costs the log its votes");
   }
 
+  // Damages the newest or an earlier entry of an object. Scrubbing must give up that entry, and in
+  // the first case report the loss and store that it has to be announced.
+  void CheckScrubbing() {
+    constexpr char kObject[] = "probe:scrubbed", kText[] = "This value will be damaged.";
+    Choose(kObject, kText);
+    const bool is_newest = random_.Below(2) == 0;
+    if (!is_newest) Choose(kObject, "");
+    Sync();
+    context_.harmed = [] { return true; };
+    for (const auto& [name, file] : recovery_->image()) {
+      for (size_t at; (at = file->Contents().find(kText)) != std::string::npos;)
+        file->Write(at, "?");
+    }
+    forgotten_ = 0;
+    if (log_->Scrub(kObject) == 0 || (forgotten_ > 0) != is_newest)
+      Fail("scrubbing does not report what it has read and lost");
+    Sync();
+    for (const EntryId entry : log_->HeldEntries(kObject)) {
+      if (!log_->LoadEntry(kObject, entry).ok()) Fail("scrubbing leaves a damaged entry");
+    }
+    if (is_newest && storage::MemoryFile(&recovery_->disk()).Read().value().generations.announced)
+      Fail("the file `memory` does not record the loss of an object");
+  }
+
   DiskImage CopyOfFiles() const {
     DiskImage image = recovery_->image();
     for (auto& [name, file] : image) file = file->Clone();
@@ -344,6 +372,7 @@ class LogProbe {
   ShadowContext context_;
   RandomStream& random_;
   uint64_t open_reads_ = 0;
+  uint64_t forgotten_ = 0;  // This counts the objects that the log has reported as forgotten.
   // Whether a removed object may begin again at entry 1, as after a move. That invalidates hints.
   bool versions_go_back_ = false;
   std::optional<ImageRecovery> recovery_;
