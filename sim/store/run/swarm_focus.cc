@@ -37,6 +37,7 @@ constexpr Focus kFocuses[] = {
     {4, DrawIdealRun},
     {2, DrawBusyQueuesRun, /*keeps_faults=*/true},
     {2, DrawLongReadsRun, /*keeps_faults=*/true},
+    {2, DrawScriptsRun},
 };
 
 // Removes all faults except planned membership changes, during which the store has to keep serving.

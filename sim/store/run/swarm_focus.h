@@ -38,6 +38,7 @@ void DrawTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawLongTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawBusyQueuesRun(RandomStream& random, Scenario* scenario);
 void DrawLongReadsRun(RandomStream& random, Scenario* scenario);
+void DrawScriptsRun(RandomStream& random, Scenario* scenario);
 void DrawReadersRun(RandomStream& random, Scenario* scenario);
 void DrawBacklogRun(RandomStream& random, Scenario* scenario);
 void DrawLargeCollectionsRun(RandomStream& random, Scenario* scenario);

@@ -123,7 +123,8 @@ void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
   if (random.Below(3) == 0) return;
   // Many keys come and go, so that the object cannot keep all their removals in its head.
   scenario->thresholds["RemovalsInHead"] = 1;
-  scenario->workload.sizes.keys_per_tag = static_cast<uint32_t>(2 + random.Below(3));
+  scenario->workload.sizes.keys_per_tag = static_cast<uint32_t>(3 + random.Below(4));
+  scenario->workload.clients = 16;
   scenario->workload.mix.insert(scenario->workload.mix.end(), {{"rename", 2}, {"copy", 1}});
   scenario->workload.use.listings = {random.Below(2), 8};
   scenario->workload.use.flushes = {1, 1};
@@ -164,6 +165,19 @@ void DrawLongTransactionsRun(RandomStream& random, Scenario* scenario) {
   }
   if (random.Below(4) == 0) HideTimeFromFirstNode(scenario);
   scenario->event_budget = 0;
+}
+
+// One client sends transactions in which about half of the commands are random scripts.
+void DrawScriptsRun(RandomStream& random, Scenario* scenario) {
+  DrawLongTransactionsRun(random, scenario);
+  WorkloadSpec& workload = scenario->workload;
+  workload.objects = 10;
+  workload.of_ten = {0, 2, 0, 1, 2, 2, 1};
+  workload.transaction_length = 8;
+  workload.mix = {{"pexpire", 3}};
+  for (const CommandForm& form : FormsOf("any type: scripts"))
+    workload.mix.push_back(
+        {form.name, form.name == "eval/libraries" || form.name == "eval/limit" ? 25u : 12});
 }
 
 // One node writes an object without a pause, and the others read it.

@@ -13,7 +13,7 @@ ORACLE_PROMISE(kFreshScriptsName, "scripts get fresh times and numbers",
                "Successive scripts see increasing times and different random numbers.");
 
 constexpr char kClockScript[] =
-    "local t = redis.call('TIME') "
+    "local t = redis.call('TIME') assert(redis.call('TIME')[2] == t[2]) "
     "return {tonumber(t[1]), tonumber(t[2]), math.random(1e9), math.random(1e9)}";
 
 void LearnRoutes(RespClient& client, const model::Reply& slots) {
