@@ -101,7 +101,10 @@ void CheckOutcomeIsKnown(World& world, NodeId node, Instant arrived, const Resul
     exemption = "the request has run out of time";
   if (!Judges(world.judge().tally(kPlannedChangesName), exemption)) return;
   if (result.outcome != Outcome::kUnknown) return;
-  if (result.reason != kGivenAway && result.reason != kShuttingDown) return;
+  // The removal of a tombstone hides an outcome only if the request is older than that tombstone.
+  const bool blames_removal = result.reason.starts_with("the key was deleted") &&
+                              world.now() - arrived < world.options().shard->tombstone_lifetime / 2;
+  if (result.reason != kGivenAway && result.reason != kShuttingDown && !blames_removal) return;
   world.judge().Fail(kPlannedChangesName, "node " + ToString(node) +
                                               " does not know the outcome of a request of " +
                                               ToString(arrived) + ", because " + result.reason +
