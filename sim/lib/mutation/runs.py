@@ -121,7 +121,7 @@ class Campaign:
         """Returns the runs that reach `mutant`, in a random order that favours short runs and those that reach it often."""
         index, draws = self._index[mutant.id], random.Random(mutant.id)
         return sorted((run for run in self._runs if run.counts[index]),
-                      key=lambda run: draws.expovariate(math.log2(1 + run.counts[index])) * run.clean.seconds ** 2)
+                      key=lambda run: draws.expovariate(math.sqrt(run.counts[index])) * run.clean.seconds)
 
     def judge(self, mutant, runs_max, result):
         """Tries `mutant` until a run fails or `runs_max` runs have passed, and updates `result`. Repeats no run that it lists."""
