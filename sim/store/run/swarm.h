@@ -22,7 +22,7 @@ void DrawStorage(RandomStream& random, Scenario* scenario);
 // Lowers some of the thresholds in thresholds.def, each independently of the others.
 void DrawThresholds(RandomStream& random, Scenario* scenario);
 void DrawFaults(RandomStream& random, Scenario* scenario);
-// For about half of the seeds, changes the scenario so that it stresses one part of the store
+// For most seeds, changes the scenario so that it stresses one part of the store
 // (swarm_focus.h).
 void DrawFocus(RandomStream& random, Scenario* scenario);
 void DrawEndPhases(RandomStream& random, Scenario* scenario);

@@ -1,4 +1,4 @@
-// In swarm testing, about half of the randomly drawn scenarios get a focus: they load one part of
+// In swarm testing, most of the randomly drawn scenarios get a focus: they load one part of
 // the store heavily, and omit the faults under which that part is allowed to fail. Independent
 // draws would hardly ever do both at once. A focus changes only what it needs, and the rest stays
 // as it was drawn.
