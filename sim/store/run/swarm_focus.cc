@@ -7,7 +7,7 @@ namespace paxosstore::sim {
 namespace {
 
 struct Focus {
-  uint64_t percent;  // the share of the seeds that have this focus
+  uint64_t weight;
   void (*draw)(RandomStream&, Scenario*);
   bool keeps_faults = false;
 };
@@ -82,16 +82,19 @@ FaultRate RateOf(int64_t every_ms, int64_t length_max_ms) {
 }
 
 void DrawFocus(RandomStream& random, Scenario* scenario) {
-  uint64_t drawn = random.Below(100);
+  // Three seeds in ten have no focus, however many focuses there are.
+  uint64_t total = 0;
+  for (const Focus& focus : kFocuses) total += focus.weight;
+  uint64_t drawn = random.Below(total * 10 / 7);
   for (const Focus& focus : kFocuses) {
-    if (drawn < focus.percent) {
+    if (drawn < focus.weight) {
       if (!focus.keeps_faults) {
         RemoveFaults(scenario);
         KeepUsualThresholds(ThresholdInfo::kShard, scenario);
       }
       return focus.draw(random, scenario);
     }
-    drawn -= focus.percent;
+    drawn -= focus.weight;
   }
 }
 
