@@ -160,7 +160,15 @@ class RepairPhase {
 
 void RepairPhase::Run() {
   std::vector<NodeId> holders = world_.HoldersOf(cold_);
-  const uint64_t drawn = random_.Below(holders.size());
+  uint64_t drawn = random_.Below(holders.size());
+  // Damaged bytes stay in a log after their repair, and may cost its votes at the next start
+  // (storage/log/README.md). So further rot must stay within the minority that has such bytes.
+  const auto is_damaged = [&](NodeId node) { return !world_.replica(node, cold_).KeepsWrites(); };
+  if (spec_.damage == Damage::kLogRot && std::ranges::any_of(world_.nodes(), is_damaged)) {
+    drawn = static_cast<uint64_t>(std::ranges::find_if(holders, is_damaged) - holders.begin());
+    if (drawn == holders.size())
+      return world_.tally(kRepairEndsName).Exempt("further rot could damage a majority");
+  }
   victim_ = holders[drawn];
   writer_ = holders[(drawn + 1) % holders.size()];
   WriteColdObjects();
