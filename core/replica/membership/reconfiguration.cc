@@ -221,6 +221,11 @@ bool Reconfiguration::Admits(NodeId from, const Frame& frame) {
       !may_change || hooks_.forces_recovery() || PLANTED_BUG(kRejoinsAmongFormerMembers);
   DECISION_IF(may_change, kWholeNode, "{} the rejoining node {} while a change may be chosen",
               admits ? "answers" : "ignores", from);
+  // No timer runs for a pending change that was loaded from disk, and no client uses its object. So
+  // the rejoining replica would have to wait for anti-entropy.
+  Object* const object = admits ? nullptr : objects_->Find(ObjectName());
+  if (object != nullptr && object->log().HoldsPendingValue() && !IsLinked<SettleTag>(*object))
+    objects_->pending.Watch(*object);
   return admits;
 }
 

@@ -222,6 +222,26 @@ TEST(Members, ALostDiskIsToldToTheMemberThatWasJustAdded) {
   EXPECT_TRUE(cluster.RunUntil(rejoined, Seconds(20)));
 }
 
+// After the power cut, only the disk of node 1 holds the change.
+TEST(Members, AnAbandonedChangeDoesNotKeepALostDiskFromRejoining) {
+  Growing cluster = Growing::WithoutUnanimity();
+  const MemberChange add = cluster.Add(n4);
+  const std::string members = MembersObjectOf(cluster.placement(), ShardId());
+  cluster.Isolate(n2);
+  cluster.At(n3).ChangeMembers(add).IgnoreError();
+  ASSERT_TRUE(cluster.RunUntil(
+      [&] { return cluster.At(n1).Inspect(members).pending.value != nullptr; }, Seconds(1)));
+  WipeDisk(cluster, n3);
+  cluster.RunFor(Milliseconds(20));
+  ASSERT_EQ(cluster.CountsBy(n1), 0u);
+  for (const NodeId node : {n1, n2}) cluster.Crash(node);
+  cluster.HealNetwork();
+  cluster.RunFor(Seconds(5));
+  for (const NodeId node : {n1, n2, n3}) cluster.StartAgain(node);
+  EXPECT_TRUE(cluster.RunUntil([&] { return cluster.HostOf(n3, "k").generations().announced; },
+                               Seconds(20)));
+}
+
 TEST(Members, OneThatWasRemovedGoesOnTellingIt) {
   Growing cluster;
   ASSERT_EQ(cluster.Make(n1, cluster.Add(n4)), "");
