@@ -38,7 +38,11 @@ bool TableCursor::OpenBlock(size_t block) {
   block_index_ = block;
   if (loaded) return true;
   block_ = nullptr;
-  if (skip_upto_ > EntryId() && reader_->block(block).newest <= skip_upto_) return false;
+  // The block before a gap is read, so that a scan of an earlier object ends there and does not
+  // fail.
+  const bool precedes_gap = block + 1 < reader_->blocks() && reader_->block(block + 1).gap;
+  if (skip_upto_ > EntryId() && reader_->block(block).newest <= skip_upto_ && !precedes_gap)
+    return false;
   absl::StatusOr<std::shared_ptr<const Block>> read =
       on_gap_ ? reader_->ReadBlock(block) : cache_->ReadBlock(*reader_, block);
   if (!read.ok()) {

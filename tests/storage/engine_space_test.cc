@@ -160,6 +160,21 @@ TEST(OnASlowDisk, WhatComesDuringOneSyncIsOneGroup) {
   EXPECT_EQ(filled.machine.disk().counters().syncs - syncs, 2u);
 }
 
+TEST(TruncatedTable, StillGivesTheChangesOfEarlierObjects) {
+  Filled filled(Lsm());
+  filled.Fill(3, 50);
+  filled.machine.Crash();
+  sim::DiskModel& disk = filled.machine.disk();
+  const auto size_of = [&disk](const std::string& name) { return *disk.DurableSize(name); };
+  const std::string table = std::ranges::max(disk.DurableNames(), {}, size_of);
+  disk.Install(table, *disk.DurableContents(table, 0, size_of(table) * 5 / 6));
+  ASSERT_TRUE(filled.machine.Open().ok());
+  StorageEngine& engine = filled.machine.engine();
+  EXPECT_EQ(engine.Applied(NameOf(2)), EntryId());
+  ASSERT_EQ(engine.Applied(NameOf(0)), EntryId(50));
+  EXPECT_TRUE(engine.ReadChanges(NameOf(0), EntryId(50), {}, 1000).ok());
+}
+
 TEST(Quarantine, HasTheTablesOfAnLsmTreeWhoseManifestsAreDamaged) {
   Filled filled(Lsm());
   filled.Fill(4, 500);
