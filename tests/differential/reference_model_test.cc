@@ -46,6 +46,7 @@ bool DiffersInRedis(std::string line, const reference::State& state) {
       "argv.* (b[lrz]|xread.* block)|"        // Redis refuses blocking commands in scripts.
       " ~ |sort.* (nosort|alpha|by [^{])|"    // These depend on Redis's encodings and locale.
       "xinfo (consumers|.* full)|"            // In Redis, an empty read updates the seen time.
+      "bitcount.* -.* -.* ([^b]|$)|"          // Redis ignores the unit of an empty range.
       "(xadd|xsetid) .*-18446744073709551615|maxdeletedid 0");
   absl::AsciiStrToLower(&line);
   for (const auto& [key, entry] : state) {
