@@ -81,13 +81,13 @@ void AddNodeVariants(std::vector<SetupVariant>& all) {
   };
   add_hosts("", "10.9.9.9", "localhost", kSecretFile);
   add_hosts("", "127.0.0.1", "10.9.9.9", "peers");
-  add_hosts("", kLoopbackName, "10.9.9.9", "tls");
-  add_hosts("", kLoopbackName, "unknown", "peers");
+  add_hosts("", kLoopbackHost, "10.9.9.9", "tls");
+  add_hosts("", kLoopbackHost, "unknown", "peers");
   add_hosts("", "unknown", "10.9.9.9", "peers");
   for (const char* other : {"10.9.9.9", "unknown"})
     add_hosts("not on loopback", "127.0.0.1", other, kSecretFile);
   for (const char* block : {"resp", "peers"})
-    add_hosts("could not reach", kLoopbackName, "10.9.9.9", block);
+    add_hosts("could not reach", kLoopbackHost, "10.9.9.9", block);
 }
 
 // Each row has the expected cause, a part and its text. HASH stands for a valid field `hash`.

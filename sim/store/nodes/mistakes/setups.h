@@ -12,7 +12,7 @@
 namespace paxosstore::sim {
 
 // A host name that the caller must map to a loopback address.
-inline constexpr char kLoopbackName[] = "own-name";
+inline constexpr char kLoopbackHost[] = "own-name";
 // In a setup with a secret file, node 3 has this host name and port.
 inline constexpr char kThirdHost[] = "third-node";
 inline constexpr uint16_t kThirdPeerPort = kPeerPort + 6;

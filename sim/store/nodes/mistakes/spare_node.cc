@@ -65,7 +65,7 @@ class SpareNode {
   explicit SpareNode(OperatorDesk* desk) : desk_(*desk), cluster_(desk->cluster()) {
     desk_.Act([this] {
       machine_ = &cluster_.AddComputer("spare");
-      cluster_.addresses().SetName(kLoopbackName, {"127.0.1.1"});
+      cluster_.addresses().SetName(kLoopbackHost, {"127.0.1.1"});
       // The first address of this name refuses connections, or is silent.
       cluster_.addresses().SetName(kThirdHost,
                                    {random_.Below(4) == 3 ? "10.255.255.1" : "127.0.0.1",
