@@ -1,5 +1,6 @@
 #include "net/resp/reply_writer.h"
 
+#include <algorithm>
 #include <charconv>
 #include <string_view>
 #include <utility>
@@ -9,13 +10,17 @@ namespace {
 
 using model::Reply;
 
-void AppendNumberLine(char type, int64_t number, std::string& out) {
-  char line[24];
+constexpr size_t kNumberLineBytes = 24;
+
+// Writes at most kNumberLineBytes to `line`, and returns their end.
+char* PutNumberLine(char type, int64_t number, char* line) {
   line[0] = type;
-  char* end = std::to_chars(line + 1, line + sizeof(line) - 2, number).ptr;
-  *end++ = '\r';
-  *end++ = '\n';
-  out.append(line, static_cast<size_t>(end - line));
+  return std::copy_n("\r\n", 2, std::to_chars(line + 1, line + kNumberLineBytes - 2, number).ptr);
+}
+
+void AppendNumberLine(char type, int64_t number, std::string& out) {
+  char line[kNumberLineBytes];
+  out.append(line, static_cast<size_t>(PutNumberLine(type, number, line) - line));
 }
 
 void AppendTextLine(char type, std::string_view text, std::string& out) {
@@ -29,6 +34,14 @@ void AppendTextLine(char type, std::string_view text, std::string& out) {
 }
 
 void AppendBulk(std::string_view bytes, std::string& out) {
+  // Copying a short value twice costs less than three appends.
+  if (constexpr size_t kShortBytes = 256; bytes.size() <= kShortBytes) {
+    char whole[kNumberLineBytes + kShortBytes + 2];
+    char* end = PutNumberLine('$', std::ssize(bytes), whole);
+    end = std::copy_n("\r\n", 2, std::ranges::copy(bytes, end).out);
+    out.append(whole, static_cast<size_t>(end - whole));
+    return;
+  }
   AppendNumberLine('$', static_cast<int64_t>(bytes.size()), out);
   out += bytes;
   out += "\r\n";
