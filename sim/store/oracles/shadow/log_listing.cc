@@ -53,6 +53,9 @@ ObjectNameList ListInPages(const StoredObjects& store, size_t limit) {
     before = names.size();
     store.Visit(names.empty() ? "" : names.back(), kPageObjects,
                 [&names](const StoredObjects::Summary& one) { names.push_back(one.object); });
+    // A page ends with the empty name only if there is no other object. A visit after that name
+    // would start at the first object again.
+    if (!names.empty() && names.back().empty()) break;
   }
   return names;
 }
