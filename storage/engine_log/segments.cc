@@ -118,13 +118,13 @@ absl::Status Segments::Write(Group& group) {
 void Segments::Free(SegmentNumber number, Done done) {
   const auto at = table_.find(number);
   CHECK(at != table_.end());
-  const std::string name = FileName(options_.prefix, kFreeKind, number);
-  // If the rename fails, the segment stays in the table, because snapshots may still read it.
-  const absl::Status renamed = disk_->Rename(at->second.name, name);
-  if (!renamed.ok()) return std::move(done)(WithFile(at->second.name, renamed));
   Segment segment = std::move(at->second);
   table_.erase(at);
+  const std::string name = FileName(options_.prefix, kFreeKind, number);
+  // Snapshots may read the segment even if the rename fails. The file is then never reused.
   freed_[number] = {{name, segment.bytes}, std::move(segment.file), UINT64_MAX, segment.damaged};
+  const absl::Status renamed = disk_->Rename(segment.name, name);
+  if (!renamed.ok()) return std::move(done)(WithFile(segment.name, renamed));
   disk_->SyncDirectory(
       alive_.Guard([this, number, done = std::move(done)](const absl::Status& durable) mutable {
         if (durable.ok()) {
