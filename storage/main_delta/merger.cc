@@ -42,7 +42,9 @@ bool Merger::DueForRoom(const ObjectTable& table) const {
 
 // A deleted range takes a few bytes in the delta, however much it hides.
 bool Merger::DueByRanges(const ObjectTable& table) const {
-  if (table.main == nullptr || table.layers.empty()) return false;
+  if (table.layers.empty()) return false;
+  // Without a main part, only a merge frees the values that a range hides in older layers.
+  if (table.main == nullptr) return short_of_room_;
   const DeltaLayers layers = table.Layers();
   uint64_t hidden = 0;
   for (size_t i = 0; i < table.main->runs.size(); ++i) {
