@@ -43,9 +43,12 @@ bool Merger::DueForRoom(const ObjectTable& table) const {
 // A deleted range takes a few bytes in the delta, however much it hides.
 bool Merger::DueByRanges(const ObjectTable& table) const {
   if (table.layers.empty()) return false;
-  // Without a main part, only a merge frees the values that a range hides in older layers.
-  if (table.main == nullptr) return short_of_room_;
   const DeltaLayers layers = table.Layers();
+  // Without a main part, only a merge frees the values that a range hides in older layers.
+  if (table.main == nullptr) {
+    const auto has_range = [](const auto& layer) { return !layer->ranges().empty(); };
+    return short_of_room_ && layers.size() > 1 && std::ranges::any_of(layers, has_range);
+  }
   uint64_t hidden = 0;
   for (size_t i = 0; i < table.main->runs.size(); ++i) {
     if (table.main->IsHidden(i, layers)) hidden += table.main->runs[i]->place().bytes();
