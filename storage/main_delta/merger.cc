@@ -44,10 +44,10 @@ bool Merger::DueForRoom(const ObjectTable& table) const {
 bool Merger::DueByRanges(const ObjectTable& table) const {
   if (table.layers.empty()) return false;
   const DeltaLayers layers = table.Layers();
-  // Without a main part, only a merge frees the values that a range hides in older layers.
+  // Without a main part, only a merge frees the log records whose values a range has deleted.
   if (table.main == nullptr) {
     const auto has_range = [](const auto& layer) { return !layer->ranges().empty(); };
-    return short_of_room_ && layers.size() > 1 && std::ranges::any_of(layers, has_range);
+    return short_of_room_ && std::ranges::any_of(layers, has_range);
   }
   uint64_t hidden = 0;
   for (size_t i = 0; i < table.main->runs.size(); ++i) {
