@@ -148,6 +148,7 @@ class PathsPhase {
     return {"SET", key, value};
   }
 
+  // Returns the most frames that the nodes may exchange for the requests of one case.
   // A read asks as many replicas as a majority needs. A write exchanges three messages with each
   // replica, or five with a prepare, and one more is allowed. A forwarder may add a probe.
   uint64_t FramesMax(const Case& one, Path path, bool is_forwarded) const {

@@ -57,8 +57,8 @@ void RequireOverload(Auditor& audit) {
 
 }  // namespace
 
-// A paused peer delays publishers and subscribers only once. Afterwards it gets all counts and
-// messages, or disconnects its subscribers if the messages were not kept.
+// Checks that a paused peer delays publishers and subscribers only once. When it resumes, it must
+// learn the subscriber counts, and deliver the missed messages or disconnect its subscribers.
 void AuditStalledPeer(Auditor& audit) {
   const NodeId peer = audit.peers[audit.random.Below(audit.peers.size())];
   Connection &remote = audit.client.Own(peer), &local = audit.Connect();

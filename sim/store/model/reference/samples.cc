@@ -158,7 +158,7 @@ Reply ScanElements(Call& call) {
 }  // namespace
 
 bool FitsGlob(const std::string& text, std::string_view pattern) {
-  // fits[n] says whether the items so far match the first n bytes.
+  // fits[n] is true if the part of the pattern read so far matches the first n bytes of `text`.
   std::vector<bool> fits(text.size() + 1);
   fits[0] = true;
   while (!pattern.empty()) {

@@ -236,9 +236,10 @@ class ExportTrial {
   const SlotHolders::Groups groups_;
   RandomStream random_ = desk_.Draw("operator's damaged exports");
   std::vector<Element> elements_;
-  std::map<NodeId, FileTree> old_, new_;  // copies after half and after all of the writes
-  OperatorDesk::Outcome outcome_;         // the outcome of the last export
-  std::string occasion_;                  // a description of its directories
+  // These are copies of the data directories, taken after half of the writes and after all of them.
+  std::map<NodeId, FileTree> old_, new_;
+  OperatorDesk::Outcome outcome_;  // the outcome of the last export
+  std::string occasion_;           // a description of its directories
 };
 
 }  // namespace

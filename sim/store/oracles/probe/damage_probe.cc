@@ -150,8 +150,8 @@ void DamageProbe::ProbeLog(const DamageSources& sources, RandomStream& random) {
     }
     if (!wrong.has_value() && i == 0 && damaged.status().ok() &&
         intact.store().generations().knows_all && !damaged.store().generations().knows_all) {
-      // Salvaging also reads tails that a restart has cut, and the records of slots that have
-      // moved.
+      // A salvaged log may contain more than the intact one: records that a restart had cut off,
+      // and records of hash slots that have moved to other nodes.
       const bool keeps_all = damage->file == "memory" && attested.incarnation() == Incarnation(1) &&
                              !world_->NewestOf(shard_).changed();
       wrong = JudgeSalvaged(damaged, intact.store(), world_->options().store, keeps_all);

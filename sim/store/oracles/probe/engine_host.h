@@ -92,7 +92,7 @@ class EngineHost {
   };
 
   EngineHooks MakeHooks();
-  // Returns whether a sync or a barrier has failed since the start.
+  // Returns true if the engine must report a failure, because a sync or a write barrier has failed.
   bool MustFail() const;
 
   storage::EngineOptions options_;
