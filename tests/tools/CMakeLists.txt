@@ -12,8 +12,7 @@ paxosstore_script_test(documented_commands_test Python3::Interpreter "${CMAKE_CU
 set_tests_properties(documented_commands_test PROPERTIES PROCESSORS 2 TIMEOUT ${SECONDS_300})
 add_dependencies(tests_tools paxsim)
 paxosstore_test(tools_command_line_test SOURCES command_line_test.cc LIBRARIES paxsim_command_line LABELS unit)
-paxosstore_test(paxsim_commands_test SOURCES paxsim_commands/commands_test.cc paxsim_commands/guided_search_test.cc
-  LIBRARIES paxsim_commands paxsim_test_cases LABELS unit)
+paxosstore_test(paxsim_commands_test SOURCES paxsim_commands/commands_test.cc LIBRARIES paxsim_commands LABELS unit)
 add_subdirectory(bench)
 add_subdirectory(campaigns)
 add_subdirectory(packaging)

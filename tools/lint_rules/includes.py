@@ -24,7 +24,7 @@ _OUTSIDE_RUNS = ("sim/lib/os", "sim/lib/campaign", "sim/lib/commands",
 _CAMPAIGN = (*_RUN, "sim/lib/check", "sim/lib/os", "sim/lib/shrink", "sim/lib/campaign")
 # An installed header counts as part of the folder of sim/lib that implements it. All others count as part of sim/lib/test.
 _INSTALLED = {
-    "kernel": "buggify check_guard counts decisions determinism_hash event_queue io_errors judge observers sim_executor sim_random swarm_seed",
+    "kernel": "buggify check_guard counts decisions determinism_hash event_queue io_errors judge observers sim_executor sim_random",
     "network": "sim_network",
     "disk": "sim_disk sim_disk_file sim_disk_writeback detail/sim_disk_syncs",
     "machines": "disk_faults host milestone simulation",

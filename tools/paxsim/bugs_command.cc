@@ -18,7 +18,6 @@
 #include "sim/store/run/bugs/table.h"
 #include "sim/store/run/planted.h"
 #include "tools/paxsim/commands.h"
-#include "tools/paxsim/guided_comparison.h"
 #include "tools/paxsim/scenario_files.h"
 #include "tools/paxsim/store_subject.h"
 
@@ -41,7 +40,6 @@ struct BugsFlags {
   bool list = false;
   std::string data;
   std::string document;
-  std::string compare_guided;
 };
 
 void PrintCatalogue() {
@@ -152,13 +150,6 @@ bool TableStillHolds(const BugTable& before, const BugTable& after, uint64_t las
 absl::StatusOr<bool> MeasureBugs(const BugsFlags& flags) {
   ASSIGN_OR_RETURN(const BugTable before, LoadBugTable(flags.data));
   ASSIGN_OR_RETURN(const std::vector<std::string> names, SelectBugs(flags, before));
-  if (!flags.compare_guided.empty()) {
-    ASSIGN_OR_RETURN(const auto cpu,
-                     ParseTimeFlag("--time", flags.time.empty() ? "80m" : flags.time));
-    RETURN_IF_ERROR(CompareGuidedSearch(
-        {flags.compare_guided, flags.bugs.empty() ? HardestBugs(before) : names, cpu, flags.jobs}));
-    return true;
-  }
   std::vector<PlantedBug> bugs = FindableBugs(names, before);
   BugTable table = before;
   if (flags.canaries) {
@@ -255,9 +246,6 @@ void AddBugs(const CliCommand& app) {
   bugs.Flag("--canaries", &flags->canaries,
             "Instead of searching, measure which of the bugs that the first seeds have found are "
             "frequent enough to be canaries");
-  bugs.Text("--compare-guided", &flags->compare_guided,
-            "Instead, compare guided and plain campaigns on the 20 hardest bugs, for 80 CPU "
-            "minutes or --time. This directory keeps the results, and the same command continues");
   bugs.Text("--data", &flags->data,
             "Read the table from this file, and keep it up to date; default: the built-in table");
   bugs.Text("--document", &flags->document,

@@ -1,6 +1,6 @@
 // Runs many seeds of many scenarios in several processes. Task k runs seed first_seed + k of the
 // scenario that rotation.h assigns to this seed. So its result does not depend on the number of
-// processes or on earlier tasks, unless CampaignEvents::choose replaces the seed.
+// processes or on earlier tasks.
 #ifndef PAXSIM_CAMPAIGN_H_
 #define PAXSIM_CAMPAIGN_H_
 
@@ -102,9 +102,6 @@ struct CampaignEvents {
   std::function<void()> tick;
   // Called before each run. If it returns true, no more runs are started.
   std::function<bool()> stop;
-  // Returns the seed to run in the place of `planned`, or nullopt if that depends on runs that have
-  // not ended yet. If the function is empty, all seeds run as planned.
-  std::function<std::optional<uint64_t>(uint64_t planned)> choose;
 };
 
 // Returns the scenario that the campaign assigns to `seed`. A canary seed, which runs with a

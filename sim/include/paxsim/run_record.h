@@ -49,11 +49,6 @@ struct RunRecord {
   std::map<std::string, bool> conditions = {};
   // The costs and latencies; nullopt if the process died, or if an older build wrote the record.
   std::optional<Performance> performance = {};
-  // If guided search has chosen `seed`, the seed of the campaign's range that it replaces.
-  std::optional<uint64_t> instead_of = {};
-
-  // Returns the seed that identifies this run within the campaign's range.
-  uint64_t planned_seed() const { return instead_of.value_or(seed); }
   Tallies oracles = {};
 };
 

@@ -1,13 +1,11 @@
 #include <paxsim/campaign.h>
 #include <paxsim/os.h>
 #include <paxsim/runtime/command_line.h>
-#include <paxsim/swarm_seed.h>
 #include <sys/resource.h>
 
 #include <algorithm>
 #include <cstring>
 #include <ctime>
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -133,8 +131,7 @@ CanaryPlan AssignmentOf(const CampaignPlan& plan, uint64_t seed) {
   // A scenario without a weight, among others that have one, has no seed to spare for a canary.
   if (plan.canary_of &&
       (has_weight(scenario) || std::ranges::none_of(plan.scenarios, has_weight))) {
-    if (std::optional<CanaryPlan> canary = plan.canary_of(SwarmSeed(seed)))
-      return *std::move(canary);
+    if (std::optional<CanaryPlan> canary = plan.canary_of(seed)) return *std::move(canary);
   }
   return {"", scenario, plan.run_flags};
 }
@@ -237,69 +234,61 @@ class Campaign {
     return plan_.elapsed +
            std::chrono::duration_cast<std::chrono::milliseconds>(Time::now() - began_);
   }
-  // Returns the next seed to run, or nullopt if none can start now.
   std::optional<uint64_t> Next();
-  void Collect(uint64_t seed, const WorkerPool::Outcome& outcome);
+  void Collect(uint64_t task, const WorkerPool::Outcome& outcome);
 
   const CampaignPlan& plan_;
   const CampaignEvents& events_;
   const Time::time_point began_ = Time::now();
   uint64_t next_ = 0;
-  std::multimap<uint64_t, uint64_t> running_;  // maps each running seed to its planned seed
-  bool waiting_ = false;  // whether all running seeds have to end before another one starts
+  uint64_t begun_ = 0, ended_ = 0;
 };
 
 std::optional<uint64_t> Campaign::Next() {
-  if (waiting_ || events_.stop() || (plan_.budget.has_value() && Elapsed() >= *plan_.budget)) {
+  if (events_.stop() || (plan_.budget.has_value() && Elapsed() >= *plan_.budget)) {
     return std::nullopt;
   }
-  for (; !plan_.seeds.has_value() || next_ < *plan_.seeds; ++next_) {
-    const uint64_t planned = SeedOf(next_);
-    if (!plan_.shard.Holds(next_) || plan_.done.contains(planned)) continue;
-    const std::optional<uint64_t> seed = events_.choose ? events_.choose(planned) : planned;
-    waiting_ = !seed.has_value();
-    if (waiting_) break;
-    running_.emplace(*seed, planned);
-    ++next_;
-    return seed;
+  while (!plan_.seeds.has_value() || next_ < *plan_.seeds) {
+    const uint64_t task = next_++;
+    if (!plan_.shard.Holds(task)) continue;
+    if (plan_.done.contains(SeedOf(task))) continue;
+    ++begun_;
+    return task;
   }
   return std::nullopt;
 }
 
-void Campaign::Collect(uint64_t seed, const WorkerPool::Outcome& outcome) {
+void Campaign::Collect(uint64_t task, const WorkerPool::Outcome& outcome) {
+  ++ended_;
   absl::StatusOr<ResultsLine> line = absl::DataLossError("");
   if (outcome.result.has_value()) line = ParseLine(*outcome.result);
   RunRecord run;
   if (line.ok()) {
     run = std::get<RunRecord>(*std::move(line));
   } else {
-    run = DeadRun(plan_, seed, outcome.signal);
+    run = DeadRun(plan_, SeedOf(task), outcome.signal);
     if (outcome.hung) run.failure = Failure{kRunHung, "the run did not end (--run-limit)", {}};
   }
-  const uint64_t planned = running_.extract(seed).mapped();
-  if (planned != seed) run.instead_of = planned;
   run.ended_ms = static_cast<uint64_t>(Elapsed().count());
   events_.ended(run);
 }
 
 bool Campaign::Run() {
-  WorkerPool pool(plan_.jobs, [this](uint64_t seed) { return RunLine(RunOne(plan_, seed)); });
+  WorkerPool pool(plan_.jobs,
+                  [this](uint64_t task) { return RunLine(RunOne(plan_, SeedOf(task))); });
   pool.LimitTasksTo(plan_.run_limit);
-  do {
-    const bool ran = pool.Run(
-        [this] { return Next(); },
-        [this](uint64_t seed, const WorkerPool::Outcome& outcome) { Collect(seed, outcome); },
-        [this] { events_.tick(); });
-    if (!ran || !running_.empty()) return false;
-  } while (std::exchange(waiting_, false));
+  const bool ran = pool.Run(
+      [this] { return Next(); },
+      [this](uint64_t task, const WorkerPool::Outcome& outcome) { Collect(task, outcome); },
+      [this] { events_.tick(); });
   // If a seed is still left to start, no worker was available to run it.
-  return !Next().has_value();
+  return ran && ended_ == begun_ && !Next().has_value();
 }
 
 }  // namespace
 
 const NamedCase& ScenarioOfSeed(const CampaignPlan& plan, uint64_t seed) {
-  return plan.scenarios[TurnOfSeed(plan.scenarios, SwarmSeed(seed)).scenario];
+  return plan.scenarios[TurnOfSeed(plan.scenarios, seed).scenario];
 }
 
 // Each scenario reruns one in `rerun_one_in` of its own seeds. The offset keeps the scenarios from

@@ -154,7 +154,6 @@ Json FailureJson(const Failure& failure) {
 RunRecord RunFrom(const Json& json) {
   RunRecord run;
   run.seed = json.at("seed");
-  if (json.contains("instead_of")) run.instead_of = json["instead_of"].get<uint64_t>();
   run.scenario = json.at("scenario");
   run.canary = json.value("canary", "");
   if (const auto found = json.find("failure"); found != json.end()) {
@@ -252,7 +251,6 @@ std::string HeaderLine(const CampaignHeader& header) {
 
 std::string RunLine(const RunRecord& run) {
   Json json = {{"seed", run.seed}, {"scenario", run.scenario}};
-  if (run.instead_of.has_value()) json["instead_of"] = *run.instead_of;
   if (!run.canary.empty()) json["canary"] = run.canary;
   if (run.failure.has_value()) json["failure"] = FailureJson(*run.failure);
   if (!run.allowed_failure.empty()) json["excused"] = run.allowed_failure;

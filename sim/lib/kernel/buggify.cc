@@ -1,5 +1,4 @@
 #include <paxsim/buggify.h>
-#include <paxsim/swarm_seed.h>
 
 namespace paxsim {
 namespace {
@@ -12,10 +11,7 @@ constexpr uint64_t kRarities = 7;
 
 Buggify::Buggify(uint64_t seed, Ratio active, Decisions* decisions, const EventQueue* queue,
                  std::span<const PointInfo> catalogue)
-    : seed_(SubSeed(SwarmSeed(seed), "buggify")),
-      active_(active),
-      decisions_(decisions),
-      queue_(queue) {
+    : seed_(SubSeed(seed, "buggify")), active_(active), decisions_(decisions), queue_(queue) {
   for (uint32_t i = 0; i < catalogue.size(); ++i) Find(BuggifyPoint(catalogue[i].name)).key = i;
   internal_buggify::source = this;
 }

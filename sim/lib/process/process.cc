@@ -3,7 +3,6 @@
 #include <paxsim/detail/guard.h>
 #include <paxsim/process.h>
 #include <paxsim/runtime/fiber.h>
-#include <paxsim/swarm_seed.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -226,8 +225,7 @@ void Process::MaybePreempt() {
   if (!simulation_->thorough() || ending_ != Ending::kAbandon || !CanBlock()) return;
   // Some races need many switches, and others need one fiber to get far while another is paused.
   constexpr uint64_t kOneIn[] = {2, 8, 32, 128};
-  const uint64_t one_in =
-      kOneIn[SubSeed(SwarmSeed(simulation_->seed()), kFiberSwitch) % std::size(kOneIn)];
+  const uint64_t one_in = kOneIn[SubSeed(simulation_->seed(), kFiberSwitch) % std::size(kOneIn)];
   RandomStream random = Draw(kFiberSwitch);
   if (random.Chance({1, one_in})) Sleep(random.Between({}, Milliseconds(1)));
 }

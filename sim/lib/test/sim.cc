@@ -3,7 +3,6 @@
 #include <paxsim/judge.h>
 #include <paxsim/planner.h>
 #include <paxsim/sim.h>
-#include <paxsim/swarm_seed.h>
 
 #include <algorithm>
 #include <cstdio>
@@ -315,7 +314,7 @@ void Sim::AddFaults(std::vector<FaultFamily> families, bool is_swarm, Duration t
   for (FaultFamily& family : families) {
     if (!family.rate.on()) family.rate.every = kDefaultFaultRate.every;
   }
-  if (is_swarm) families = DrawSwarmOf(std::move(families), SwarmSeed(seed_));
+  if (is_swarm) families = DrawSwarmOf(std::move(families), seed_);
   Description& description = DescriptionFor("Faults");
   description.families.insert(description.families.end(), families.begin(), families.end());
   description.fault_time = time;

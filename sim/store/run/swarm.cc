@@ -1,7 +1,5 @@
 #include "sim/store/run/swarm.h"
 
-#include <paxsim/swarm_seed.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <string_view>
@@ -52,7 +50,7 @@ Scenario DrawSwarm(const Scenario& scenario, uint64_t seed) {
   drawn.swarm = false;  // A second draw would make another scenario.
   for (const SwarmPart& part : kSwarmParts) {
     if (part.only.value_or(scenario.level) != scenario.level) continue;
-    RandomStream random(SubSeed(SwarmSeed(seed), part.stream), nullptr);
+    RandomStream random(SubSeed(seed, part.stream), nullptr);
     part.draw(random, &drawn);
   }
   return drawn;

@@ -16,10 +16,7 @@
 
 #include "absl/status/status.h"
 #include "absl/strings/str_format.h"
-#include "absl/strings/str_join.h"
 #include "core/base/status_macros.h"
-#include "sim/lib/campaign/digest.h"
-#include "sim/lib/campaign/guided_search.h"
 #include "sim/lib/campaign/results_file.h"
 #include "sim/lib/commands/campaign/flags.h"
 #include "sim/lib/commands/campaign/kept_failures.h"
@@ -55,7 +52,6 @@ class CampaignRunner {
 
  private:
   std::string Folder() const;
-  absl::Status BeginGuidedSearch();
   absl::Status OpenResults();
   // Does everything that precedes the seeds, including the replay of stored failures.
   absl::Status Begin();
@@ -72,11 +68,10 @@ class CampaignRunner {
   const CampaignFlags& flags_;
   const CommandContext program_;
   CampaignPlan plan_;
-  CampaignHeader header_;
+  const CampaignHeader header_;
   ReportBuilder builder_;
   const std::string folder_;  // The output directory. If empty, no files are written.
   std::unique_ptr<ResultsFile> results_;
-  std::optional<GuidedSearch> search_;
   std::optional<KnownFailures> known_;
   std::vector<reports::StoredRun> stored_runs_;
   bool failed_fast_ = false;  // Whether --fail-fast has stopped the campaign.
@@ -104,17 +99,6 @@ std::string CampaignRunner::Folder() const {
   return (fs::path(flags_.out) / header_.shard.Folder()).string();
 }
 
-absl::Status CampaignRunner::BeginGuidedSearch() {
-  std::vector<uint64_t> inherited;
-  if (!flags_.corpus.empty()) {
-    ASSIGN_OR_RETURN(inherited, ReadCorpus(flags_.corpus));
-    header_.settings["--corpus"] = DigestOf(absl::StrJoin(inherited, " "));
-  }
-  header_.settings[kGuidedFlag] = "on";
-  search_.emplace(plan_, header_.catalogue.cases_differ, inherited);
-  return absl::OkStatus();
-}
-
 absl::Status CampaignRunner::OpenResults() {
   const std::string path = (std::filesystem::path(folder_) / kResultsName).string();
   if (!flags_.resume && std::filesystem::exists(path)) {
@@ -125,8 +109,7 @@ absl::Status CampaignRunner::OpenResults() {
   ASSIGN_OR_RETURN(results_, ResultsFile::Open(path));
   absl::Status added;
   const auto add = [&](const RunRecord& run) {
-    plan_.done.insert(run.planned_seed());
-    if (search_.has_value()) search_->Add(run);
+    plan_.done.insert(run.seed);
     elapsed_ms_ = std::max(elapsed_ms_, run.ended_ms);
     if (added.ok()) added = builder_.Add(run);
   };
@@ -145,7 +128,6 @@ absl::Status CampaignRunner::OpenResults() {
 }
 
 absl::Status CampaignRunner::Begin() {
-  if (flags_.guided) RETURN_IF_ERROR(BeginGuidedSearch());
   ASSIGN_OR_RETURN(known_, flags_.known.Load(folder_));
   reports::CampaignReport report;
   ASSIGN_OR_RETURN(report.stored_runs, ReplayStoredFailures(flags_, program_, plan_));
@@ -166,7 +148,6 @@ void CampaignRunner::OnEnded(const RunRecord& run, const ProgressLine& progress)
   elapsed_ms_ = std::max(elapsed_ms_, run.ended_ms);
   if (results_ != nullptr) trouble_.Update(results_->Append(run));
   trouble_.Update(builder_.Add(run));
-  if (search_.has_value()) search_->Add(run);
   const bool failed = run.failure.has_value() && run.canary.empty();
   ++totals_.runs;
   totals_.failures += failed ? 1 : 0;
@@ -210,7 +191,6 @@ bool CampaignRunner::RunAll() {
     if (progress.IsDue()) ShowProgress(runs, &progress);
   };
   events.stop = [this] { return signalled != 0 || failed_fast_ || !trouble_.ok(); };
-  if (search_.has_value()) events.choose = [this](uint64_t seed) { return search_->Choose(seed); };
   std::signal(SIGINT, EndCleanly);
   std::signal(SIGTERM, EndCleanly);
   const bool whole = RunCampaign(plan_, events);
@@ -239,7 +219,6 @@ absl::Status CampaignRunner::WriteFiles(std::chrono::seconds shrink_time,
                                         reports::CampaignReport* report) const {
   // Write the report first, in case the process is killed while it shrinks the failures.
   RETURN_IF_ERROR(WriteOutputs(*report, folder_));
-  if (search_.has_value()) RETURN_IF_ERROR(search_->corpus().Write(folder_));
   if (report->groups.empty()) return absl::OkStatus();
   KeepOptions keep;
   keep.folder = folder_;

@@ -10,7 +10,6 @@
 #include "absl/strings/str_join.h"
 #include "core/base/status_macros.h"
 #include "sim/lib/campaign/digest.h"
-#include "sim/lib/campaign/guided_search.h"
 #include "sim/lib/campaign/rotation.h"
 #include "sim/lib/commands/commands.h"
 #include "sim/lib/commands/version.h"
@@ -77,8 +76,6 @@ std::string CommandOf(const CampaignFlags& flags, const CampaignPlan& plan,
   command += QuotedArguments(
       flags.settings.Arguments(hooks.FlagsToRepeat(CommandHooks::Command::kCampaign)));
   if (flags.require_sometimes) command += " --require-sometimes";
-  if (flags.guided) command += " --guided";
-  if (!flags.corpus.empty()) command += " --corpus " + ShellQuoted(flags.corpus);
   return command;
 }
 
@@ -98,12 +95,6 @@ void AddScopeOptions(const CliCommand& campaign, CampaignFlags* flags) {
   campaign.RepeatedText("--stored", &flags->stored,
                         "Replay this stored failure, or all in this directory, before the seeds; "
                         "may be repeated. Those of --known are replayed without this flag");
-  const Argument guided =
-      campaign.Flag(kGuidedFlag, &flags->guided,
-                    "Spend a third of the runs on variations of those that reached something rare");
-  campaign
-      .Text("--corpus", &flags->corpus, "Start from the corpus.txt of an earlier guided campaign")
-      .Needs(guided);
   campaign.Flag("--fail-fast", &flags->fail_fast,
                 "Start no more seeds after a failure that makes the campaign fail");
   campaign.Number("--jobs", &flags->jobs, "Number of processes; does not change the results", 1,

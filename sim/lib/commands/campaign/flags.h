@@ -58,8 +58,6 @@ struct CampaignFlags {
   KnownFlags known;
   std::vector<std::string> stored;
   bool fail_fast = false;
-  bool guided = false;
-  std::string corpus;
 };
 
 // Parses `text` as a duration such as "10m". `flag` is the flag's name, for the error message.

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "core/base/status_macros.h"
-#include "sim/lib/campaign/guided_search.h"
 #include "sim/lib/campaign/results_file.h"
 #include "sim/lib/commands/campaign/kept_failures.h"
 #include "sim/lib/commands/campaign/stored_runs.h"
@@ -75,7 +74,6 @@ class ResultMerger {
   const std::string folder_;
   std::vector<fs::path> files_;
   std::optional<ReportBuilder> builder_;
-  std::optional<Corpus> corpus_;
   std::optional<KnownFailures> known_;
 };
 
@@ -84,7 +82,6 @@ absl::Status ResultMerger::Add(const fs::path& file, const CampaignHeader& heade
   absl::Status added;
   const auto add = [&](const RunRecord& run) {
     wall_ms = std::max(wall_ms, run.ended_ms);
-    if (corpus_.has_value()) corpus_->Add(run);
     if (added.ok()) added = builder_->Add(run);
   };
   RETURN_IF_ERROR(ReadResults(file.string(), add).status());
@@ -155,7 +152,6 @@ absl::StatusOr<reports::CampaignReport> ResultMerger::Merge() {
     most.require_sometimes |= header.require_sometimes;
   }
   builder_.emplace(most);
-  if (most.settings.contains(kGuidedFlag)) corpus_.emplace(most.catalogue.cases_differ);
   for (const auto& [header, file] : shards) {
     if (const auto why = WhyNotTogether(first, header)) {
       return absl::FailedPreconditionError(file.string() + " belongs to another campaign than " +
@@ -170,7 +166,6 @@ absl::StatusOr<reports::CampaignReport> ResultMerger::Merge() {
   RETURN_IF_ERROR(BringFailures(&report));
   if (flags_.known.tolerates()) known_->Tolerate(&report);
   RETURN_IF_ERROR(WriteOutputs(report, folder_));
-  if (corpus_.has_value()) RETURN_IF_ERROR(corpus_->Write(folder_));
   return report;
 }
 

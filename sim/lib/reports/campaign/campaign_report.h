@@ -130,7 +130,6 @@ struct CampaignReport {
   std::vector<uint32_t> missing_shards;   // 1 ... shards; shards without results
   uint64_t missing_runs = 0;  // requested runs without results: the campaign was interrupted
   bool cut_short = false;     // it had no limit but time, and was interrupted before that
-  uint64_t guided_runs = 0;   // the runs that guided search has chosen
   uint64_t trace_hash = 0;    // of all runs
   ScenarioRow all;            // name "all"
   std::vector<ScenarioRow> scenarios;  // in the campaign's order

@@ -86,12 +86,12 @@ ReportBuilder::ReportBuilder(CampaignHeader header) : header_(std::move(header))
 }
 
 absl::Status ReportBuilder::Add(const RunRecord& run) {
-  const auto [known, added] = results_.try_emplace(run.planned_seed(), ResultOf(run));
+  const auto [known, added] = results_.try_emplace(run.seed, ResultOf(run));
   if (!added) {
     if (known->second == ResultOf(run)) return absl::OkStatus();
     return absl::DataLossError(absl::StrFormat(
         "seed %d appears twice with different results: the files belong to different campaigns",
-        run.planned_seed()));
+        run.seed));
   }
   report_.trace_hash += run.trace_hash * (2 * run.seed + 1);
   report_.timing.cpu_us += run.cpu_us;
@@ -108,7 +108,6 @@ absl::Status ReportBuilder::Add(const RunRecord& run) {
 
 void ReportBuilder::AddHonest(const RunRecord& run) {
   AddRun(run, &report_.all);
-  report_.guided_runs += run.instead_of.has_value() ? 1 : 0;
   if (const auto row = rows_.find(run.scenario); row != rows_.end()) {
     AddRun(run, &report_.scenarios[row->second]);
     report_.timing.scenario_cpu_us[row->second] += run.cpu_us;

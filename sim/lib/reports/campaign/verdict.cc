@@ -202,11 +202,6 @@ std::vector<std::string> CaveatsOf(const CampaignReport& report) {
         100.0 * static_cast<double>(undecided) / static_cast<double>(histories.cases()),
         kHistoryUndecided));
   }
-  if (report.guided_runs > 0) {
-    caveats.push_back(
-        "Guided search chose " + Count(report.guided_runs, "run") +
-        ", so the runs are not a random sample, and bounds on the failure rate are approximate.");
-  }
   return caveats;
 }
 
