@@ -1,6 +1,7 @@
 #include "storage/entries/cleaner.h"
 
 #include <algorithm>
+#include <vector>
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
@@ -45,9 +46,8 @@ void Cleaner::Owe(uint64_t appended, uint64_t garbage) {
 
 void Cleaner::SetShortOfRoom(bool is_short) {
   short_of_room_ = is_short;
-  if (!is_short) return;
-  owed_ = OwedMax();
-  StepSoon();
+  if (is_short) owed_ = OwedMax();
+  if (is_short || IsRemovingDamage()) StepSoon();
 }
 
 void Cleaner::StepSoon() {
@@ -64,7 +64,14 @@ bool Cleaner::Wanted() const {
          closed * options_.segment_bytes * live_percent_min;
 }
 
+// On a nearly full disk the damage stays, because a new segment and the copies might not fit.
+bool Cleaner::IsRemovingDamage() const {
+  return options_.repair && !short_of_room_ && !log_->segments().empty() &&
+         log_->segments().front().number <= damaged_;
+}
+
 void Cleaner::Step() {
+  if (IsRemovingDamage()) log_->CloseSegment(damaged_);
   const uint64_t earned = kBytesPerByte * std::exchange(appended_, 0);
   const uint64_t step = earned > kStepBytes ? earned : kStepBytes.value();
   while (!log_->failed() && log_->segments().size() > 1) {
@@ -79,7 +86,11 @@ void Cleaner::Step() {
       FinishSegment();
       continue;
     }
-    if (owed_ == 0 || !Wanted()) return;
+    if (IsRemovingDamage()) {
+      owed_ = std::max(owed_, step);
+    } else if (owed_ == 0 || !Wanted()) {
+      return;
+    }
     const Sequence before = log_->last();
     absl::Status copied = CopySome(BUGGIFY(kCleanOneGroup) ? 1 : step);
     // A salvaged segment has gaps, also on a node that is no member yet and cannot mend objects.
@@ -107,7 +118,9 @@ bool Cleaner::FreeIfDone() {
   DECISION(kWholeNode,
            "frees log segment {}: its copies end at record {}, and record {} is durable",
            log_->segments().front().number, free_after_, log_->durable());
+  const bool is_damaged = log_->segments().front().number == damaged_;
   log_->FreeOldest(*std::exchange(free_after_, std::nullopt));
+  if (is_damaged) log_->Seal();  // A start reads the segment until a group declares it free.
   directory_->usage().FreeBefore(log_->segments().front().number);
   return true;
 }
@@ -142,9 +155,11 @@ absl::Status Cleaner::CopyByObject() {
   SOMETIMES(kCleanerMended);
   const SegmentNumber segment = log_->segments().front().number;
   DECISION(kWholeNode, "cleans the damaged log segment {} object by object", segment);
+  NoteDamage(segment);
   const auto is_in_segment = [&](const KeptEntry& kept) { return kept.at.segment == segment; };
   for (uint64_t i = 0; i < directory_->size(); ++i) {
     Directory::Object& object = directory_->object(i);
+    CopyReadableEntries(object, segment);
     directory_->ReleaseIn(object, segment);
     if (!RestsOn(object.state(), segment)) continue;
     const absl::Status copied = CopyObject(object);
@@ -160,6 +175,19 @@ absl::Status Cleaner::CopyByObject() {
   }
   FinishSegment();
   return absl::OkStatus();
+}
+
+// Copies the object's kept entries out of a damaged segment, because the engine may still need
+// them.
+void Cleaner::CopyReadableEntries(Directory::Object& object, SegmentNumber segment) {
+  std::string bytes;
+  for (const KeptEntry& kept : std::vector<KeptEntry>(directory_->kept(object).list())) {
+    if (kept.at.segment != segment) continue;
+    const absl::StatusOr<RecordView> record = log_->Read(kept.at, &bytes);
+    if (!record.ok()) continue;
+    const absl::StatusOr<std::string_view> value = ValueInside(*record, object.name(), kept.entry);
+    if (value.ok()) CopyIfKept(*record, object.name(), kept.entry, *value);
+  }
 }
 
 absl::Status Cleaner::CopyGroup(const SegmentReader::Group& group) {

@@ -6,10 +6,12 @@
 // has replaced all its segments. With at most half of the space garbage, that is one copied byte
 // for each written byte on average.
 //
-// It works only in proportion to what callers write. An idle store does nothing.
+// It works only in proportion to what callers write. An idle store does nothing. The exception is a
+// damaged segment: a start that reads it gives up all votes, so the cleaner frees it without delay.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_CLEANER_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_CLEANER_H_
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -46,15 +48,19 @@ class Cleaner {
   void Owe(uint64_t appended, uint64_t garbage);
   // Does some work if there is any. Call it when something has become durable.
   void Step();
+  void StepSoon();
+  // Makes the next steps free `segment` and all older ones, if the store repairs itself.
+  void NoteDamage(SegmentNumber segment) const { damaged_ = std::max(damaged_, segment); }
 
  private:
   uint64_t OwedMax() const;
   bool Wanted() const;
-  void StepSoon();
+  bool IsRemovingDamage() const;
   bool FreeIfDone();
   void FinishSegment();
   absl::Status CopySome(uint64_t step);
   absl::Status CopyByObject();
+  void CopyReadableEntries(Directory::Object& object, SegmentNumber segment);
   absl::Status CopyGroup(const SegmentReader::Group& group);
   absl::Status CopyRecord(const RecordView& record);
   absl::Status CopyState(const RecordView& record);
@@ -74,6 +80,8 @@ class Cleaner {
   bool short_of_room_ = false;
   uint64_t owed_ = 0;      // bytes of segments that it may still read
   uint64_t appended_ = 0;  // by callers, since the last step
+  // The newest segment that is known to be damaged. It is mutable because reads find damage.
+  mutable SegmentNumber damaged_;
   // About the oldest segment while it is being cleaned.
   std::optional<SegmentReader> reader_;
   uint64_t offset_ = kFirstGroupAt;

@@ -146,7 +146,10 @@ void HintWriter::Step() {
   drafts_.erase(drafts_.begin(), drafts_.lower_bound(oldest));
   if (hint_ == nullptr) BeginNext();
   if (hint_ == nullptr || hint_->file != nullptr) return;
-  if (!ReadSome().ok()) Finish();
+  const absl::Status read = ReadSome();
+  if (absl::IsDataLoss(read) && hint_->offset < hint_->end)
+    damaged_ = std::max(damaged_, hint_->header.segment);
+  if (!read.ok()) Finish();
 }
 
 // All segments but the last are whole and durable: the next one is opened only then. Drafts come

@@ -86,6 +86,8 @@ class HintWriter {
   void CopyDeferred(Directory::Object& object);
   // Does some work if there is any. Call it when something has become durable.
   void Step();
+  // Returns the newest segment in which the writer has found damage, or 0.
+  SegmentNumber damaged() const { return damaged_; }
 
  private:
   // The hint that is being made.
@@ -119,6 +121,7 @@ class HintWriter {
   const StoreOptions options_;
   uint64_t owed_ = 0;
   bool stepping_soon_ = false;
+  SegmentNumber damaged_;
   std::set<SegmentNumber> done_;  // with a hint, or given up
   SegmentNumber appending_;       // the segment of the last record that was noted or recovered
   std::map<SegmentNumber, HintDraft> drafts_;

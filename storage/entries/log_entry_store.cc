@@ -165,6 +165,7 @@ LogEntryStore::LogEntryStore(Disk* disk, Executor* executor, const StoreOptions&
   log_.set_on_durable([this] {
     LookForRoom();
     NameEndSoon();
+    cleaner_.NoteDamage(hints_.damaged());
     cleaner_.Step();
     hints_.Step();
   });
@@ -324,7 +325,7 @@ bool LogEntryStore::Forget(std::string_view name) {
     WriteMemory([](const absl::Status&) {});
   }
   DECISION(name, "forgets its damaged state");
-  Restate(directory_->FindOrAdd(name), Forgotten(), Done());
+  ReplaceDamaged(directory_->FindOrAdd(name), Forgotten());
   return true;
 }
 
@@ -356,6 +357,7 @@ uint64_t LogEntryStore::Scrub(std::string_view name) {
     if (absl::IsDataLoss(LoadEntry(name, entry).status())) {
       DECISION(name, "drops the damaged entry {}, which it kept for the engine", entry);
       directory_->Release(*object, entry);  // copied from others, if the engine still needs it
+      cleaner_.StepSoon();
     }
   }
   if (absl::IsDataLoss(Load(name).status())) Mend(*object);
@@ -367,10 +369,16 @@ void LogEntryStore::Mend(Directory::Object& object) {
   if (state.has_value()) {
     SOMETIMES(kObjectRecalled);
     DECISION(object.name(), "rewrites its damaged record from memory, at entry {}", state->chosen);
-    return Restate(object, *state, Done());
+    return ReplaceDamaged(object, *state);
   }
   SOMETIMES(kObjectForgotten);
   if (Forget(object.name())) hooks_.on_forgotten();
+}
+
+void LogEntryStore::ReplaceDamaged(Directory::Object& object, const LogState& state) {
+  const ObjectLogState old = object.state();
+  cleaner_.NoteDamage(std::max(old.chosen_value.at.segment, old.accepted_value.at.segment));
+  Restate(object, state, Done());
 }
 
 void LogEntryStore::Restate(Directory::Object& object, const LogState& state, Done durable) {
@@ -474,7 +482,9 @@ absl::StatusOr<ValuePtr> LogEntryStore::LoadEntry(std::string_view name, EntryId
   if (entry == state.chosen) return LoadValue(name, entry, state.chosen_value.at);
   const Location* kept = directory_->kept(*object).Find(entry);
   if (kept == nullptr) return ValuePtr();
-  return LoadValue(name, entry, *kept);
+  absl::StatusOr<ValuePtr> value = LoadValue(name, entry, *kept);
+  if (absl::IsDataLoss(value.status())) cleaner_.NoteDamage(kept->segment);
+  return value;
 }
 
 std::vector<EntryId> LogEntryStore::HeldEntries(std::string_view name) const {

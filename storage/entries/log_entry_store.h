@@ -107,6 +107,7 @@ class LogEntryStore : public EntryStore {
   void NameEndSoon();
   void Append(Directory::Object& object, const StateChange& change, Done&& durable);
   void RecordForgotten();
+  void ReplaceDamaged(Directory::Object& object, const LogState& state);
   void Mend(Directory::Object& object);
   void Restate(Directory::Object& object, const LogState& state, Done durable);
   absl::StatusOr<ValuePtr> ReadValue(std::string_view object, EntryId entry,

@@ -38,10 +38,7 @@ CommitGroup& GroupBuilder::OpenGroupFor(uint64_t record_bytes) {
   const uint64_t end = tail_offset_ + kHeaderBytes + record_bytes;
   // A record larger than a segment gets one for itself, whose file grows.
   const bool full = end > SegmentCapacity(tail_segment_) || BUGGIFY(kSegmentEarly);
-  if (full && tail_offset_ > kFirstGroupAt) {
-    tail_segment_ = tail_segment_.Next();
-    tail_offset_ = kFirstGroupAt;
-  }
+  if (full) EndSegment();
   CHECK_LE(tail_offset_ + kHeaderBytes + record_bytes, uint64_t{UINT32_MAX});
   if (!spare_.empty()) {
     open_ = std::move(spare_.back());
@@ -70,6 +67,13 @@ uint64_t GroupBuilder::SegmentCapacity(SegmentNumber segment) const {
 bool GroupBuilder::FitsSegment(size_t payload_bytes) const {
   const uint64_t end = tail_offset_ + kHeaderBytes + kRecordHeaderBytes + payload_bytes;
   return end <= SegmentCapacity(tail_segment_);
+}
+
+void GroupBuilder::EndSegment() {
+  if (group_open_) Close();
+  if (tail_offset_ == kFirstGroupAt) return;
+  tail_segment_ = tail_segment_.Next();
+  tail_offset_ = kFirstGroupAt;
 }
 
 void GroupBuilder::Close() {

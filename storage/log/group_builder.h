@@ -60,6 +60,8 @@ class GroupBuilder {
   SegmentNumber segment() const { return tail_segment_; }
   // Whether a record with this payload size would go into the same segment as the last record.
   bool FitsSegment(size_t payload_bytes) const;
+  // Makes the next record the first one of a segment.
+  void EndSegment();
 
   // The segment of the next group to be written; nullopt if there is no group.
   std::optional<SegmentNumber> NextSegment() const;

@@ -133,7 +133,7 @@ std::string SegmentLog::IncarnationPayload() const {
 
 void SegmentLog::NameMemory(MemoryNumber number) {
   memory_ = number;
-  if (begun_) Append(RecordType::kIncarnation, IncarnationPayload(), Done());
+  if (begun_) Seal();
 }
 
 // --- Building groups ---
@@ -164,6 +164,14 @@ void SegmentLog::Barrier(Done durable) {
 }
 
 // --- Sealing ---
+
+void SegmentLog::Seal() { Append(RecordType::kIncarnation, IncarnationPayload(), Done()); }
+
+void SegmentLog::CloseSegment(SegmentNumber segment) {
+  if (builder_.segment() != segment) return;
+  builder_.EndSegment();
+  Seal();
+}
 
 // One timer for as long as the log is in use, not one for each group.
 void SegmentLog::SealWhenIdle() {

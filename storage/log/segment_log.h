@@ -59,6 +59,12 @@ class SegmentLog {
   // Adds a record. `durable` may be empty. It never runs inside the call.
   Location Append(RecordType type, std::string_view payload, Done durable);
 
+  // Appends a record without content. Its group attests what is durable, and which segments are
+  // free.
+  void Seal();
+  // Begins a new segment if records are still appended to `segment`.
+  void CloseSegment(SegmentNumber segment);
+
   // Runs `durable` when everything appended so far is durable, never inside the call.
   void Barrier(Done durable);
 

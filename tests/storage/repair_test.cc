@@ -32,6 +32,31 @@ TEST(Repair, ALogOpensThoughItsSegmentHeaderWasNeverWritten) {
   EXPECT_TRUE(machine.store().Load("k")->recovering);
 }
 
+TEST(Repair, RepairedDamageCostsNothingAtTheNextStart) {
+  Machine machine(1, Repairing());
+  ASSERT_EQ(machine.Open(), absl::OkStatus());
+  machine.store().SetHooks({[](std::string_view) { return std::nullopt; }, [] {}});
+  ASSERT_EQ(machine.WriteDurably(Chosen("k", 1, MakeValue(1, "rotten"))), absl::OkStatus());
+  for (uint64_t i = 1; i <= 3; ++i) {
+    const ValuePtr value = MakeElementsValue(i, "v", Value::Elements::kChanged);
+    ASSERT_EQ(machine.WriteDurably(Chosen("other", i, value)), absl::OkStatus());
+  }
+  const std::vector<EntryId> held = machine.store().HeldEntries("other");
+  machine.RunAll();
+  for (const std::string& name : machine.disk().DurableNames()) {
+    const size_t at = machine.disk().DurableContents(name, 0, UINT32_MAX)->find("rotten");
+    if (at == std::string::npos) continue;
+    ASSERT_EQ(machine.disk().FlipBit(name, at, 0), absl::OkStatus());
+  }
+  machine.store().Scrub("k");
+  machine.RunAll();
+  machine.Crash();
+  ASSERT_EQ(machine.Open(), absl::OkStatus());
+  EXPECT_TRUE(machine.store().Load("k")->recovering);
+  EXPECT_FALSE(machine.store().Load("other")->recovering);
+  EXPECT_EQ(machine.store().HeldEntries("other"), held);
+}
+
 // Files are lost, rot, or come back from any earlier time, also from before an earlier repair.
 class Decay {
  public:

@@ -13,6 +13,9 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/convergence.h"
+#include "sim/store/oracles/probe/aside.h"
+#include "sim/store/oracles/probe/image_damage.h"
+#include "sim/store/oracles/probe/image_recovery.h"
 #include "sim/store/oracles/shadow/store_shadow.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/end_phases.h"
@@ -98,6 +101,7 @@ using Write = BackgroundWriter::Write;
 constexpr Duration kRepairCheckEvery = Milliseconds(25);
 // This time is allowed in addition to the background rounds, for connections and retries.
 constexpr Duration kRepairSlack = Seconds(5);
+constexpr Duration kLogCleaningMax = Seconds(30);
 
 // The objects that are damaged. Nobody uses them after the damage.
 constexpr char kColdString[] = "cold:string";
@@ -143,6 +147,7 @@ class RepairPhase {
   Problem FindRejoining();
   Problem FindUnrepaired();
   Problem FindRecovering();
+  Problem FindDamagedLog();
   ReplicaHost& VictimOf(const std::string& object) { return world_.HostOf(victim_, object); }
 
   World& world_;
@@ -160,20 +165,13 @@ class RepairPhase {
 
 void RepairPhase::Run() {
   std::vector<NodeId> holders = world_.HoldersOf(cold_);
-  uint64_t drawn = random_.Below(holders.size());
-  // Damaged bytes stay in a log after their repair, and may cost its votes at the next start
-  // (storage/log/README.md). So further rot must stay within the minority that has such bytes.
-  const auto is_damaged = [&](NodeId node) { return !world_.replica(node, cold_).KeepsWrites(); };
-  if (spec_.damage == Damage::kLogRot && std::ranges::any_of(world_.nodes(), is_damaged)) {
-    drawn = static_cast<uint64_t>(std::ranges::find_if(holders, is_damaged) - holders.begin());
-    if (drawn == holders.size())
-      return world_.tally(kRepairEndsName).Exempt("further rot could damage a majority");
-  }
+  const uint64_t drawn = random_.Below(holders.size());
   victim_ = holders[drawn];
   writer_ = holders[(drawn + 1) % holders.size()];
   WriteColdObjects();
   Await(RepairTimeMax(), [&] { return world_.FindDivergence(); });
   StartLoad();
+  const bool had_intact_files = world_.replica(victim_, cold_).KeepsWrites();
   InflictDamage();
   // A node that has lost its disk must fetch every key that exists when it rejoins. So the time
   // limit for its repair is computed only after it has rejoined.
@@ -187,6 +185,9 @@ void RepairPhase::Run() {
       (times.inventory + times.copy) * 4 * int64_t{world_.options().shard->repair_slowdown_max};
   Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
         [&] { return FindRecovering(); });
+  // Earlier damage may be in places that only a start reads.
+  if (spec_.damage == Damage::kLogRot && had_intact_files)
+    Await(RepairTimeMax() + kLogCleaningMax, [&] { return FindDamagedLog(); });
   if (spec_.damage != Damage::kMemberChange && spec_.load != Load::kNewKeys) DivergeColdValue();
 }
 
@@ -423,6 +424,14 @@ RepairPhase::Problem RepairPhase::FindRecovering() {
       return "n" + ToString(victim_) + " still has recovering objects";
   }
   return std::nullopt;
+}
+
+RepairPhase::Problem RepairPhase::FindDamagedLog() {
+  const Aside aside;
+  const auto end =
+      FindEndOfLog(ImageOfPlatters(VictimOf(cold_).disk().directory().durable()), /*hints=*/false);
+  if (end.ok()) return std::nullopt;
+  return "a restart of n" + ToString(victim_) + " would still find " + end.status().ToString();
 }
 
 }  // namespace

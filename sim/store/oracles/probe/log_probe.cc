@@ -337,9 +337,13 @@ class LogProbe {
   }
 
   // Damages the newest or an earlier entry of an object. Scrubbing must give up that entry, and in
-  // the first case report the loss and store that it has to be announced.
+  // the first case report the loss and store that it has to be announced. The log must then remove
+  // the damaged bytes, and keep the entries beside them.
   void CheckScrubbing() {
     constexpr char kObject[] = "probe:scrubbed", kText[] = "This value will be damaged.";
+    constexpr char kNeighbour[] = "probe:neighbour";
+    for (int i = 0; i < 3; ++i) Choose(kNeighbour, "");
+    const std::vector<EntryId> intact = log_->HeldEntries(kNeighbour);
     Choose(kObject, kText);
     const bool is_newest = random_.Below(2) == 0;
     if (!is_newest) Choose(kObject, "");
@@ -350,6 +354,7 @@ class LogProbe {
         file->Write(at, "?");
     }
     forgotten_ = 0;
+    const bool is_scrubbed = is_newest || log_->HeldEntries(kObject).size() > 1;
     if (log_->Scrub(kObject) == 0 || (forgotten_ > 0) != is_newest)
       Fail("scrubbing does not report what it has read and lost");
     Sync();
@@ -358,6 +363,9 @@ class LogProbe {
     }
     if (is_newest && storage::MemoryFile(&recovery_->disk()).Read().value().generations.announced)
       Fail("the file `memory` does not record the loss of an object");
+    if (is_scrubbed && !FindEndOfLog(recovery_->image(), /*hints=*/false).ok())
+      Fail("a start finds damage that has been repaired");
+    if (log_->HeldEntries(kNeighbour) != intact) Fail("a repair drops intact entries");
   }
 
   DiskImage CopyOfFiles() const {
