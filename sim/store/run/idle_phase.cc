@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -13,6 +14,7 @@
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/idle.h"
+#include "sim/store/oracles/shadow/store_shadow.h"
 #include "sim/store/run/background_times.h"
 #include "sim/store/run/end_phases.h"
 
@@ -130,6 +132,87 @@ class DiskActivity {
   std::map<std::pair<NodeId, ShardId>, uint64_t> seen_;
 };
 
+// Detects work that causes neither messages nor writes: timers that fire too often, and loads of
+// objects that need no attention.
+class LocalActivity {
+ public:
+  LocalActivity(World& world, Idle& idle) : world_(world), idle_(idle) {
+    for (const NodeId node : world.nodes()) {
+      for (const ShardId shard : world.shards())
+        hosts_[world.host(node, shard).actor()].replica = &world.replica(node, shard);
+    }
+  }
+
+  // A message may wake its receiver.
+  void OnSend(const Hop& hop) { ++hosts_.at(world_.host(hop.to, hop.shard).actor()).allowed; }
+
+  // Runs the world for kIdleCheckEvery, and reports the activities in that time to `idle`.
+  void Run() {
+    for (auto& [actor, one] : hosts_) {
+      one.allowed = std::clamp<int64_t>(one.allowed, 0, kSpareWakeUps) + TimersMax();
+      if (one.replica->shadow() != nullptr)
+        one.replica->shadow()->log().on_load = std::bind_front(&LocalActivity::OnLoad, this);
+    }
+    const absl::Cleanup stop_listening = [this] {
+      for (auto& [actor, one] : hosts_) {
+        if (one.replica->shadow() != nullptr) one.replica->shadow()->log().on_load = nullptr;
+      }
+    };
+    const auto after_event = [this] {
+      CountWakeUp();
+      return false;
+    };
+    (void)world_.RunUntil(after_event, kIdleCheckEvery);
+  }
+
+ private:
+  // A shard may save up this many wake-ups for messages in transit and for rare timers.
+  static constexpr int64_t kSpareWakeUps = 64;
+
+  struct Watched {
+    ObservedReplica* replica = nullptr;
+    Instant woke_at;
+    int64_t allowed = kSpareWakeUps;  // The shard may still wake up this many times.
+  };
+
+  // Returns twice the number of periodic timers of a shard in kIdleCheckEvery.
+  int64_t TimersMax() const {
+    const ShardOptions& options = *world_.options().shard;
+    const Duration expiry = Milliseconds(100), demotion = Milliseconds(50);
+    const Duration collection = std::max(options.tombstone_lifetime / 16, Milliseconds(10));
+    int64_t timers = 0;
+    for (const Duration period :
+         {expiry, demotion, collection, options.heartbeat_every / 2, options.anti_entropy_every})
+      timers += kIdleCheckEvery.ns / period.ns + 1;
+    return 2 * timers;
+  }
+
+  // The events of one millisecond count as one wake-up, because a task may run in many pieces.
+  void CountWakeUp() {
+    const auto found = hosts_.find(world_.queue().running());
+    if (found == hosts_.end() || world_.now() - found->second.woke_at < Milliseconds(1)) return;
+    found->second.woke_at = world_.now();
+    if (--found->second.allowed < 0) Report("wakes up more often than its periodic tasks need");
+  }
+
+  // Background tasks may load tombstones, collections, and objects that expire or are unsettled.
+  void OnLoad(std::string_view object, const LogState& state) {
+    const Value* const value = state.chosen_value.get();
+    if (value == nullptr || value->live_keys == 0 || value->elements != Value::Elements::kNone ||
+        value->expiry.keys > 0 || !state.pending.promised.IsNone() || IsInternalObject(object))
+      return;
+    Report("loads the unused object " + std::string(object));
+  }
+
+  void Report(const std::string& what) {
+    idle_.OnActivity(world_.queue().NameOf(world_.queue().running()) + " " + what, world_.now());
+  }
+
+  World& world_;
+  Idle& idle_;
+  std::map<ActorId, Watched> hosts_;
+};
+
 Duration IdleTimeMax(World& world) {
   const BackgroundTimes times = BackgroundTimesOf(world);
   const bool collects = world.options().shard->tombstone_lifetime <= kAwaitedLifetimeMax;
@@ -151,8 +234,11 @@ void RunIdlePhase(World& world) {
   const Duration allowed = IdleTimeMax(world);
   const Instant deadline = world.now() + allowed;
   Idle idle(*world.options().shard, world.now());
-  world.set_on_message(
-      [&](const Hop& hop, const Message& message) { idle.OnSend(hop, message, world.now()); });
+  LocalActivity local(world, idle);
+  world.set_on_message([&](const Hop& hop, const Message& message) {
+    idle.OnSend(hop, message, world.now());
+    local.OnSend(hop);
+  });
   const absl::Cleanup stop_listening = [&world] { world.set_on_message(nullptr); };
   DiskActivity disks;
   disks.Find(world);
@@ -166,7 +252,7 @@ void RunIdlePhase(World& world) {
                   "after " + ToString(allowed) + " without clients, " +
                       work.value_or(idle.last_activity()));
     }
-    world.RunFor(kIdleCheckEvery);
+    local.Run();
     if (auto write = disks.Find(world)) idle.OnActivity(*std::move(write), world.now());
     if (work.has_value()) work = background.Find(world);
   }

@@ -226,6 +226,7 @@ absl::StatusOr<LogState> CheckedLog::Load(std::string_view name) const {
     Fail(name, "the loaded state (" + DescribeLogState(*state) +
                    ") differs from the written one (" + DescribeLogState(object.log()) + ")");
   }
+  if (state.ok() && shadow_->on_load != nullptr) shadow_->on_load(name, *state);
   return state;
 }
 

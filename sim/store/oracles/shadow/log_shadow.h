@@ -82,6 +82,8 @@ class LogShadow {
   // If this is set, CheckedLog::LoadEntry passes each value through it. That simulates a replica
   // whose value differs from those of the others.
   std::function<void(std::string_view object, Value& value)> falsify;
+  // If this is set, CheckedLog::Load calls it with each state that it returns.
+  std::function<void(std::string_view object, const LogState& state)> on_load;
 
  private:
   Object& FindOrAdd(std::string_view object);
