@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -138,6 +139,8 @@ class RepairPhase {
   void StartLoad();
   void InflictDamage();
   void LoseFirstQueries();
+  void LoseRandomMessages();
+  void ResetConnectionsSoon(NodeId node);
   void RotColdValue();
   void AlterColdElement();
   void ChangeMembers();
@@ -161,6 +164,8 @@ class RepairPhase {
   std::optional<BackgroundWriter> load_;
   std::map<ShardId, ConfigurationId> configurations_;  // the configurations before the damage
   EntryId hot_version_;  // the version of the hot key before the damage
+  // All time limits are extended by this much, because messages have been lost.
+  Duration for_retries_;
 };
 
 void RepairPhase::Run() {
@@ -185,6 +190,7 @@ void RepairPhase::Run() {
       (times.inventory + times.copy) * 4 * int64_t{world_.options().shard->repair_slowdown_max};
   Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
         [&] { return FindRecovering(); });
+  world_.set_on_message(nullptr);
   // Earlier damage may be in places that only a start reads.
   if (spec_.damage == Damage::kLogRot && had_intact_files)
     Await(RepairTimeMax() + kLogCleaningMax, [&] { return FindDamagedLog(); });
@@ -241,9 +247,12 @@ void RepairPhase::DivergeColdValue() {
 }
 
 void RepairPhase::Await(Duration limit, absl::FunctionRef<Problem()> find_problem) {
-  world_.Await(kRepairEndsName, limit, kRepairCheckEvery, [&] {
+  const Instant begun = world_.now();
+  while (world_.now() - begun < limit + for_retries_ && find_problem().has_value())
+    world_.RunFor(kRepairCheckEvery);
+  world_.Await(kRepairEndsName, Duration(), kRepairCheckEvery, [&] {
     const Problem problem = find_problem();
-    return problem.has_value() ? "after " + ToString(limit) + ", " + *problem : "";
+    return problem.has_value() ? "after " + ToString(limit + for_retries_) + ", " + *problem : "";
   });
 }
 
@@ -304,9 +313,14 @@ void RepairPhase::InflictDamage() {
       if (VictimOf(kHotHash).holds()) hot_version_ = VictimOf(kHotHash).replica().Applied(kHotHash);
       inject(faults::kWipeDisk, victim_);
       inject(faults::kRestart, victim_);
-      if (spec_.load == Load::kHotKey && random_.Below(2) == 0) LoseFirstQueries();
+      if (spec_.load == Load::kHotKey && random_.Below(2) == 0) {
+        LoseFirstQueries();
+      } else {
+        LoseRandomMessages();
+      }
       break;
     case Damage::kMemberChange:
+      LoseRandomMessages();
       ChangeMembers();
       break;
     case Damage::kNone:
@@ -321,10 +335,29 @@ void RepairPhase::LoseFirstQueries() {
     const bool asks = std::holds_alternative<ReadQuery>(message.body) ||
                       std::holds_alternative<ReadBundle>(message.body);
     if (!asks || hop.from != victim_ || std::exchange(lost, true)) return;
-    world_.queue().Schedule(world_.now(), kWorld, EventKind::kFault,
-                            [injector = &injector_, node = victim_] {
-                              injector->Inject({.kind = faults::kResetConnections, .node = node});
-                            });
+    ResetConnectionsSoon(victim_);
+  });
+}
+
+// Loses the first message of about half of the message types, so that each step of a repair has to
+// be repeated in some runs. New keys would pile up during the delays, so that load has no losses.
+void RepairPhase::LoseRandomMessages() {
+  if (spec_.load == Load::kNewKeys || random_.Below(4) == 0) return;
+  world_.set_on_message([this, seen = std::set<size_t>()](const Hop& hop,
+                                                          const Message& message) mutable {
+    const NodeId node = spec_.damage == Damage::kLostDisk ? victim_ : hop.from;
+    if (hop.from != node && hop.to != node) return;
+    if (!seen.insert(message.body.index()).second || random_.Below(2) == 0) return;
+    const ShardOptions& options = *world_.options().shard;
+    for_retries_ = for_retries_ + Seconds(1) + options.request_timeout +
+                   options.anti_entropy_every * 2 + BackgroundTimesOf(world_).anti_entropy_round;
+    ResetConnectionsSoon(node);
+  });
+}
+
+void RepairPhase::ResetConnectionsSoon(NodeId node) {
+  world_.queue().Schedule(world_.now(), kWorld, EventKind::kFault, [injector = &injector_, node] {
+    injector->Inject({.kind = faults::kResetConnections, .node = node});
   });
 }
 
