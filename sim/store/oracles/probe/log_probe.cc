@@ -389,13 +389,15 @@ class LogProbe {
 
 }  // namespace
 
-bool ProbeLogWork(DiskImage image, const storage::StoreOptions& options, const LogShadow& shadow,
-                  const ShadowContext& context, RandomStream& random) {
-  if (shadow.has_lost() || options.segment_bytes > kProbedSegmentBytesMax ||
+Exemption ProbeLogWork(DiskImage image, const storage::StoreOptions& options,
+                       const LogShadow& shadow, const ShadowContext& context,
+                       RandomStream& random) {
+  if (shadow.has_lost()) return "the log may have been salvaged";
+  if (options.segment_bytes > kProbedSegmentBytesMax ||
       LogBytesOf(image) > kProbedSegmentsMax * options.segment_bytes)
-    return false;
+    return "the log is too large to probe quickly";
   LogProbe(options, shadow, context, random).Run(std::move(image));
-  return true;
+  return nullptr;
 }
 
 }  // namespace paxosstore::sim

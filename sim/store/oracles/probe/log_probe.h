@@ -7,6 +7,7 @@
 
 #include <paxsim/sim_random.h>
 
+#include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/probe/image_disk.h"
 #include "sim/store/oracles/shadow/log_shadow.h"
 #include "sim/store/oracles/shadow/shadow_context.h"
@@ -19,11 +20,10 @@ ORACLE_PROMISE(kLogWorksName, "the log does its background work",
                "it is idle, and keeps its files in proportion to its live data. It reports the "
                "errors of its disk, and survives one wrong read.");
 
-// Checks the oracle on the undamaged `image`, whose content `shadow` describes. Returns false
-// without a check if the log is so large that the check would slow the run down, or may have been
-// salvaged.
-bool ProbeLogWork(DiskImage image, const storage::StoreOptions& options, const LogShadow& shadow,
-                  const ShadowContext& context, RandomStream& random);
+// Checks the oracle on the undamaged `image`, whose content `shadow` describes. Returns null, or
+// the reason why it has skipped the check.
+Exemption ProbeLogWork(DiskImage image, const storage::StoreOptions& options,
+                       const LogShadow& shadow, const ShadowContext& context, RandomStream& random);
 
 }  // namespace paxosstore::sim
 

@@ -108,9 +108,9 @@ void PowerCutProbe::Finish() {
   const auto fail = [&](const char* oracle, const std::string& what) {
     world_->judge().Fail(oracle, host.shadow()->name() + ": " + what);
   };
-  if (ProbeLogWork(ImageOfPlatters(host.disk().directory().durable()), world_->options().store,
-                   host.shadow()->log(), {fail, [] { return false; }}, random))
-    world_->tally(kLogWorksName).Judged();
+  Judges(world_->tally(kLogWorksName),
+         ProbeLogWork(ImageOfPlatters(host.disk().directory().durable()), world_->options().store,
+                      host.shadow()->log(), {fail, [] { return false; }}, random));
   world_->tally(kSpaceGivenBackName).Judged();
   ProbeEngineSpace(ImageOfPlatters(host.disk().directory().durable()), world_->options().engines,
                    host.shadow()->engine(), {fail, [] { return false; }});
