@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/model/arguments.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
 
@@ -18,14 +19,14 @@ CursorOptions ParseCursorOptions(const std::vector<std::string>& args, size_t fr
   for (size_t i = from; i < args.size(); i += 2) {
     const bool has_value = i + 1 < args.size();
     if (has_value && EqualsIgnoreCase(args[i], "count")) {
-      const std::optional<int64_t> count = ParseInt64(args[i + 1]);
+      const std::optional<int64_t> count = ParseInt64(ArgAt(args, i + 1));
       if (!count.has_value()) error = NotAnIntegerError();
       if (count.value_or(1) < 1) error = SyntaxError();
       options.count = static_cast<uint64_t>(count.value_or(1));
     } else if (has_value && EqualsIgnoreCase(args[i], "match")) {
-      options.pattern = args[i + 1];
+      options.pattern = ArgAt(args, i + 1);
     } else if (has_value && may_have_type && EqualsIgnoreCase(args[i], "type")) {
-      options.type = args[i + 1];
+      options.type = ArgAt(args, i + 1);
     } else {
       error = SyntaxError();
     }

@@ -4,6 +4,7 @@
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_split.h"
+#include "core/model/arguments.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/glob.h"
@@ -22,7 +23,7 @@ std::optional<Reply> CheckSortWithin(const KeyPrefixes& prefixes,
   for (size_t i = 1; i + 1 < args.size(); ++i) {
     const bool stores = EqualsIgnoreCase(args[i], "store");
     if (!stores && !EqualsIgnoreCase(args[i], "by") && !EqualsIgnoreCase(args[i], "get")) continue;
-    const std::string_view word = args[++i];
+    const std::string_view word = ArgAt(args, ++i);
     const size_t star = stores ? word.size() : word.find('*');
     if (star == word.npos) continue;
     if (auto error = CheckNameWithin(prefixes, word.substr(0, star))) return error;

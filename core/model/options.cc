@@ -1,5 +1,6 @@
 #include "core/model/options.h"
 
+#include "core/model/arguments.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
 
@@ -32,11 +33,11 @@ bool TakeSetOption(const std::vector<std::string>& args, size_t& i, StringOption
     return ConditionsOf(options) == 1;
   }
   if (EqualsIgnoreCase(option, "ifeq") && i + 1 < args.size()) {
-    options.if_equal = args[++i];
+    options.if_equal = ArgAt(args, ++i);
     return ConditionsOf(options) == 1;
   }
   if (EqualsIgnoreCase(option, "ifne") && i + 1 < args.size()) {
-    options.if_different = args[++i];
+    options.if_different = ArgAt(args, ++i);
     return ConditionsOf(options) == 1;
   }
   if (EqualsIgnoreCase(option, "get")) {
@@ -72,7 +73,7 @@ std::optional<StringOptions> Parse(const std::vector<std::string>& args, size_t 
     bool another = options.unit.has_value() && options.unit != unit;
     if (another || options.keep_ttl || options.persist || i + 1 == args.size()) return std::nullopt;
     options.unit = unit;
-    options.time = args[++i];
+    options.time = ArgAt(args, ++i);
   }
   return options;
 }
@@ -103,11 +104,12 @@ std::optional<Reply> ParsePopFromFirst(std::span<const std::string> args,
   const auto end = static_cast<uint64_t>(*keys) + 1;
   if (end >= args.size()) return SyntaxError();
   out.keys = args.subspan(1, end - 1);
-  out.second_end = EqualsIgnoreCase(args[end], second_end);
-  if (!out.second_end && !EqualsIgnoreCase(args[end], first_end)) return SyntaxError();
+  out.second_end = EqualsIgnoreCase(ArgAt(args, end), second_end);
+  if (!out.second_end && !EqualsIgnoreCase(ArgAt(args, end), first_end)) return SyntaxError();
   if (args.size() == end + 1) return std::nullopt;
-  if (args.size() != end + 3 || !EqualsIgnoreCase(args[end + 1], "count")) return SyntaxError();
-  const std::optional<int64_t> count = ParseInt64(args[end + 2]);
+  if (args.size() != end + 3 || !EqualsIgnoreCase(ArgAt(args, end + 1), "count"))
+    return SyntaxError();
+  const std::optional<int64_t> count = ParseInt64(ArgAt(args, end + 2));
   if (count.value_or(0) < 1) return Reply::Error("ERR count should be greater than 0");
   out.count = static_cast<uint64_t>(*count);
   return std::nullopt;

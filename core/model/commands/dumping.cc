@@ -12,6 +12,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -94,11 +95,11 @@ std::optional<Reply> ParseRestoreOptions(const std::vector<std::string>& args,
     } else if (EqualsIgnoreCase(args[i], "absttl")) {
       out.absolute = true;
     } else if (EqualsIgnoreCase(args[i], "idletime") && has_value) {
-      const std::optional<int64_t> seconds = ParseInt64(args[++i]);
+      const std::optional<int64_t> seconds = ParseInt64(ArgAt(args, ++i));
       if (!seconds.has_value()) return NotAnIntegerError();
       if (*seconds < 0) return Reply::Error("ERR Invalid IDLETIME value, must be >= 0");
     } else if (EqualsIgnoreCase(args[i], "freq") && has_value) {
-      const std::optional<int64_t> often = ParseInt64(args[++i]);
+      const std::optional<int64_t> often = ParseInt64(ArgAt(args, ++i));
       if (!often.has_value()) return NotAnIntegerError();
       if (*often < 0 || *often > 255) {
         return Reply::Error("ERR Invalid FREQ value, must be >= 0 and <= 255");

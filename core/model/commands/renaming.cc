@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -29,7 +30,7 @@ Reply EvaluateCopy(const Command& command, Keyspace& keys) {
     if (EqualsIgnoreCase(args[i], "replace")) {
       replace = true;
     } else if (EqualsIgnoreCase(args[i], "db") && i + 1 < args.size()) {
-      const std::optional<int64_t> database = ParseInt64(args[++i]);
+      const std::optional<int64_t> database = ParseInt64(ArgAt(args, ++i));
       if (!database.has_value()) return NotAnIntegerError();
       // A key can be copied only within its own database.
       const std::string_view object = keys.ObjectOf(args[0]);

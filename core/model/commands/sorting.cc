@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/object_of_key.h"
+#include "core/model/arguments.h"
 #include "core/model/collection.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -43,17 +44,17 @@ std::optional<Reply> ParseSort(const Command& command, SortOptions& options) {
     } else if (is("alpha")) {
       options.as_text = true;
     } else if (is("limit") && left >= 2) {
-      const auto offset = ParseInt64(args[i + 1]), count = ParseInt64(args[i + 2]);
+      const auto offset = ParseInt64(ArgAt(args, i + 1)), count = ParseInt64(ArgAt(args, i + 2));
       if (!offset.has_value() || !count.has_value()) return NotAnIntegerError();
       options.offset = *offset;
       options.count = *count;
       i += 2;
     } else if (is("by") && left >= 1) {
-      options.by = args[++i];
+      options.by = ArgAt(args, ++i);
     } else if (is("get") && left >= 1) {
-      options.get.push_back(args[++i]);
+      options.get.push_back(ArgAt(args, ++i));
     } else if (is("store") && left >= 1 && command.MayWrite()) {
-      options.store = args[++i];
+      options.store = ArgAt(args, ++i);
       options.stores = true;
     } else {
       return SyntaxError();

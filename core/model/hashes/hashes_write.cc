@@ -6,6 +6,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/model/arguments.h"
 #include "core/model/collection.h"
 #include "core/model/command_table.h"
 #include "core/model/commands/families.h"
@@ -22,7 +23,7 @@ Reply EvaluateHset(const Command& command, Keyspace& keys) {
   if (hash.wrong_type()) return WrongTypeError();
   int64_t added = 0;
   for (size_t i = 1; i < command.args.size(); i += 2) {
-    added += hash.Put(command.args[i], command.args[i + 1]) ? 1 : 0;
+    added += hash.Put(command.args[i], ArgAt(command.args, i + 1)) ? 1 : 0;
   }
   return Reply::Integer(added);
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/lists/list.h"
@@ -27,7 +28,7 @@ std::optional<Reply> Parse(const Command& command, PosOptions& options) {
     const bool rank = EqualsIgnoreCase(args[i], "rank"), count = EqualsIgnoreCase(args[i], "count");
     if (i + 1 == args.size() || (!rank && !count && !EqualsIgnoreCase(args[i], "maxlen")))
       return SyntaxError();
-    const std::optional<int64_t> value = ParseInt64(args[i + 1]);
+    const std::optional<int64_t> value = ParseInt64(ArgAt(args, i + 1));
     if (rank && !value.has_value()) return NotAnIntegerError();
     if (rank && *value == 0)
       return Reply::Error(

@@ -11,6 +11,7 @@
 #include "absl/container/btree_set.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -109,7 +110,7 @@ Reply EvaluateSintercard(const Command& command, Keyspace& keys) {
   for (size_t i = sources.size() + 1; i < command.args.size(); i += 2) {
     if (!EqualsIgnoreCase(command.args[i], "limit") || i + 1 == command.args.size())
       return SyntaxError();
-    limit = ParseInt64(command.args[i + 1]);
+    limit = ParseInt64(ArgAt(command.args, i + 1));
     if (limit.value_or(-1) < 0) return NegativeError("LIMIT");
   }
   if (AnyOther(keys, sources)) return WrongTypeError();

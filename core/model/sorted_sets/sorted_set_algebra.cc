@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "absl/container/btree_map.h"
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -45,7 +46,7 @@ Score Greatest(Score a, std::optional<Score> b) { return std::max(a, b.value_or(
 size_t ParseMerging(std::span<const std::string> words, Request& request,
                     std::optional<Reply>& error) {
   const size_t sources = request.sources.size();
-  if (EqualsIgnoreCase(words[0], "weights") && words.size() > sources) {
+  if (EqualsIgnoreCase(ArgAt(words, 0), "weights") && words.size() > sources) {
     request.weights.clear();
     for (const std::string& word : words.subspan(1, sources)) {
       const std::optional<Score> weight = ParseScore(word);
@@ -54,9 +55,10 @@ size_t ParseMerging(std::span<const std::string> words, Request& request,
     }
     return sources + 1;
   }
-  if (!EqualsIgnoreCase(words[0], "aggregate") || words.size() < 2) return 0;
-  const bool sum = EqualsIgnoreCase(words[1], "sum"), min = EqualsIgnoreCase(words[1], "min");
-  if (!sum && !min && !EqualsIgnoreCase(words[1], "max")) return 0;
+  if (!EqualsIgnoreCase(ArgAt(words, 0), "aggregate") || words.size() < 2) return 0;
+  const bool sum = EqualsIgnoreCase(ArgAt(words, 1), "sum"),
+             min = EqualsIgnoreCase(ArgAt(words, 1), "min");
+  if (!sum && !min && !EqualsIgnoreCase(ArgAt(words, 1), "max")) return 0;
   request.merge = sum ? AddScores : min ? Least : Greatest;
   return 2;
 }
@@ -84,7 +86,7 @@ std::optional<Reply> ParseCombination(std::string_view name, std::span<const std
       request.scores = true;
       ++i;
     } else if (use == Use::kCount && EqualsIgnoreCase(args[i], "limit") && i + 1 < args.size()) {
-      const int64_t limit = ParseInt64(args[i + 1]).value_or(-1);
+      const int64_t limit = ParseInt64(ArgAt(args, i + 1)).value_or(-1);
       if (limit < 0) error = NegativeError("LIMIT");
       request.most = limit > 0 ? static_cast<uint64_t>(limit) : Request().most;
       i += 2;

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -35,7 +36,7 @@ std::optional<Reply> ParseRangeOptions(std::span<const std::string> args, RangeO
     if (options.may_tell_scores && EqualsIgnoreCase(args[i], "withscores")) {
       options.scores = true;
     } else if (EqualsIgnoreCase(args[i], "limit") && i + 2 < args.size()) {
-      const auto offset = ParseInt64(args[i + 1]), count = ParseInt64(args[i + 2]);
+      const auto offset = ParseInt64(ArgAt(args, i + 1)), count = ParseInt64(ArgAt(args, i + 2));
       if (!offset.has_value() || !count.has_value()) return NotAnIntegerError();
       options.offset = *offset;
       options.count = *count;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/strings/ascii.h"
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -38,11 +39,11 @@ std::optional<Reply> ParseClaimOptions(const std::vector<std::string>& args, siz
     } else if (EqualsIgnoreCase(word, "justid")) {
       claim.only_id = true;
     } else if (EqualsIgnoreCase(word, "lastid") && has_value) {
-      claim.last = ParseStreamId(args[++at], 0);
+      claim.last = ParseStreamId(ArgAt(args, ++at), 0);
       if (!claim.last.has_value()) return InvalidStreamIdError();
     } else if (has_value && (EqualsIgnoreCase(word, "idle") || EqualsIgnoreCase(word, "time") ||
                              EqualsIgnoreCase(word, "retrycount"))) {
-      const std::optional<int64_t> value = ParseInt64(args[++at]);
+      const std::optional<int64_t> value = ParseInt64(ArgAt(args, ++at));
       if (!value.has_value()) {
         const std::string upper = absl::AsciiStrToUpper(word);
         return Reply::Error("ERR Invalid " + upper + " option argument for XCLAIM");
@@ -140,7 +141,7 @@ Reply EvaluateXautoclaim(const Command& command, Keyspace& keys) {
     if (EqualsIgnoreCase(args[i], "justid")) {
       claim.only_id = true;
     } else if (EqualsIgnoreCase(args[i], "count") && i + 1 < args.size()) {
-      count = ParseInt64(args[++i]);
+      count = ParseInt64(ArgAt(args, ++i));
       constexpr int64_t kCountMax = INT64_MAX / 16;  // the same limit as in Redis
       if (count.value_or(0) < 1 || *count > kCountMax) return Reply::Error("ERR COUNT must be > 0");
     } else {

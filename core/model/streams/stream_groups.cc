@@ -10,6 +10,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -36,7 +37,7 @@ Reply CreateOrSet(const std::vector<std::string>& args, Keyspace& keys, bool cre
     if (create && EqualsIgnoreCase(args[i], "mkstream")) {
       make_stream = true;
     } else if (EqualsIgnoreCase(args[i], "entriesread") && i + 1 < args.size()) {
-      const std::optional<int64_t> read = ParseInt64(args[++i]);
+      const std::optional<int64_t> read = ParseInt64(ArgAt(args, ++i));
       if (!read.has_value()) return NotAnIntegerError();
       if (*read < -1) return Reply::Error("ERR value for ENTRIESREAD must be positive or -1");
       entries_read = *read < 0 ? std::nullopt : std::optional<uint64_t>(*read);
@@ -264,9 +265,9 @@ Reply EvaluateXpending(const Command& command, Keyspace& keys) {
   std::optional<StreamId> from = StreamId(), to = kStreamIdMax;
   std::optional<int64_t> count = 0;
   if (!whole) {
-    count = ParseInt64(args[at + 2]);
+    count = ParseInt64(ArgAt(args, at + 2));
     from = ParseRangeStart(args[at]);
-    to = ParseRangeEnd(args[at + 1]);
+    to = ParseRangeEnd(ArgAt(args, at + 1));
   }
   if (!idle_ms.has_value() || !count.has_value()) return NotAnIntegerError();
   if (!from.has_value() || !to.has_value()) return InvalidStreamIdError();
@@ -275,7 +276,8 @@ Reply EvaluateXpending(const Command& command, Keyspace& keys) {
   const StreamGroup group(stream, args[1]);
   if (!group.exists()) return NoSuchKeyOrGroupError(args[0], args[1]);
   if (whole) return SummaryOf(group);
-  const std::string_view consumer = args.size() == at + 4 ? args[at + 3] : std::string_view();
+  const std::string_view consumer =
+      args.size() == at + 4 ? ArgAt(args, at + 3) : std::string_view();
   const int64_t now_ms = keys.now_ms().value_or(0);
   std::vector<Reply> entries;
   if (*count <= 0) return Reply::Array({});

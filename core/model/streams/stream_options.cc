@@ -4,6 +4,7 @@
 #include <limits>
 #include <vector>
 
+#include "core/model/arguments.h"
 #include "core/model/errors.h"
 #include "core/model/limits.h"
 #include "core/model/number.h"
@@ -17,7 +18,7 @@ constexpr uint64_t kTrimLimitUsual = 100 * kTrimmedTogether;
 // Returns the index of the word STREAMS, or args.size() if it is missing.
 size_t StreamsAt(std::span<const std::string> args) {
   for (size_t i = 0; i < args.size();) {
-    if (EqualsIgnoreCase(args[i], "streams")) return i;
+    if (EqualsIgnoreCase(ArgAt(args, i), "streams")) return i;
     i += EqualsIgnoreCase(args[i], "group") ? 3 : EqualsIgnoreCase(args[i], "noack") ? 1 : 2;
   }
   return args.size();
@@ -42,21 +43,21 @@ std::span<const std::string> StreamKeysOf(std::span<const std::string> args) {
 std::optional<Reply> ParseStreamRead(std::span<const std::string> args, bool of_group,
                                      StreamReadOptions& out) {
   size_t i = 0;
-  for (; i < args.size() && !EqualsIgnoreCase(args[i], "streams"); ++i) {
+  for (; i < args.size() && !EqualsIgnoreCase(ArgAt(args, i), "streams"); ++i) {
     const size_t left = args.size() - i - 1;
     if (EqualsIgnoreCase(args[i], "count") && left >= 1) {
-      const std::optional<int64_t> count = ParseInt64(args[++i]);
+      const std::optional<int64_t> count = ParseInt64(ArgAt(args, ++i));
       if (!count.has_value()) return NotAnIntegerError();
       out.count = static_cast<uint64_t>(std::max<int64_t>(*count, 0));
     } else if (EqualsIgnoreCase(args[i], "block") && left >= 1) {
-      if (std::optional<Reply> error = ParseWait(args[++i], out)) return error;
+      if (std::optional<Reply> error = ParseWait(ArgAt(args, ++i), out)) return error;
     } else if (EqualsIgnoreCase(args[i], "group") && left >= 2) {
       if (!of_group) {
         return Reply::Error(
             "ERR The GROUP option is only supported by XREADGROUP. You called XREAD instead.");
       }
-      out.group = args[i + 1];
-      out.consumer = args[i + 2];
+      out.group = ArgAt(args, i + 1);
+      out.consumer = ArgAt(args, i + 2);
       i += 2;
     } else if (EqualsIgnoreCase(args[i], "noack")) {
       if (!of_group) {
@@ -85,35 +86,35 @@ std::optional<Reply> ParseStreamRead(std::span<const std::string> args, bool of_
 
 bool ParseTrim(std::span<const std::string> args, size_t& at, TrimOptions& out,
                std::optional<Reply>& error) {
-  if (EqualsIgnoreCase(args[at], "limit") && at + 1 < args.size()) {
-    const std::optional<int64_t> limit = ParseInt64(args[at + 1]);
+  if (EqualsIgnoreCase(ArgAt(args, at), "limit") && at + 1 < args.size()) {
+    const std::optional<int64_t> limit = ParseInt64(ArgAt(args, at + 1));
     if (!limit.has_value()) error = NotAnIntegerError();
     if (limit.value_or(0) < 0) error = Reply::Error("ERR The LIMIT argument must be >= 0.");
     out.limit = static_cast<uint64_t>(limit.value_or(0));
     at += 2;
     return true;
   }
-  const bool by_length = EqualsIgnoreCase(args[at], "maxlen");
-  if (!by_length && !EqualsIgnoreCase(args[at], "minid")) return false;
+  const bool by_length = EqualsIgnoreCase(ArgAt(args, at), "maxlen");
+  if (!by_length && !EqualsIgnoreCase(ArgAt(args, at), "minid")) return false;
   if (out.length.has_value() || out.least.has_value()) {
     error = Reply::Error(
         "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
     return true;
   }
   ++at;
-  out.about = at < args.size() && args[at] == "~";
-  if (out.about || (at < args.size() && args[at] == "=")) ++at;
+  out.about = at < args.size() && ArgAt(args, at) == "~";
+  if (out.about || (at < args.size() && ArgAt(args, at) == "=")) ++at;
   if (at == args.size()) {
     error = SyntaxError();
     return true;
   }
   if (by_length) {
-    const std::optional<int64_t> length = ParseInt64(args[at]);
+    const std::optional<int64_t> length = ParseInt64(ArgAt(args, at));
     if (!length.has_value()) error = NotAnIntegerError();
     if (length.value_or(0) < 0) error = Reply::Error("ERR The MAXLEN argument must be >= 0.");
     out.length = static_cast<uint64_t>(length.value_or(0));
   } else {
-    out.least = ParseStreamId(args[at], 0);
+    out.least = ParseStreamId(ArgAt(args, at), 0);
     if (!out.least.has_value()) error = InvalidStreamIdError();
   }
   ++at;

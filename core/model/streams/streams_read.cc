@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -29,7 +30,7 @@ Reply EntriesInRange(const Command& command, Keyspace& keys, bool reverse) {
   std::optional<int64_t> count;
   for (size_t i = 3; i < args.size(); i += 2) {
     if (i + 1 == args.size() || !EqualsIgnoreCase(args[i], "count")) return SyntaxError();
-    count = ParseInt64(args[i + 1]);
+    count = ParseInt64(ArgAt(args, i + 1));
     if (!count.has_value()) return NotAnIntegerError();
   }
   const Stream stream(keys, args[0]);

@@ -10,6 +10,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -61,7 +62,7 @@ Reply EvaluateXadd(const Command& command, Keyspace& keys) {
   size_t at = 1;
   std::optional<Reply> error;
   while (at < args.size() && !error.has_value()) {
-    if (EqualsIgnoreCase(args[at], "nomkstream")) {
+    if (EqualsIgnoreCase(ArgAt(args, at), "nomkstream")) {
       may_create = false;
       ++at;
     } else if (!ParseTrim(args, at, trim, error)) {
@@ -71,7 +72,7 @@ Reply EvaluateXadd(const Command& command, Keyspace& keys) {
   if (error.has_value()) return *std::move(error);
   if (trim.limit.has_value() && !trim.about) return ExactTrimWithLimitError();
   if (at + 3 > args.size() || (args.size() - at) % 2 == 0) return WrongArityError("xadd");
-  const std::optional<StreamId> given = ParseAddedId(args[at]);
+  const std::optional<StreamId> given = ParseAddedId(ArgAt(args, at));
   if (!given.has_value()) return InvalidStreamIdError();
   if (given == StreamId() && !args[at].ends_with('*'))
     return Reply::Error("ERR The ID specified in XADD must be greater than 0-0");
@@ -128,12 +129,12 @@ Reply EvaluateXsetid(const Command& command, Keyspace& keys) {
   for (size_t i = 2; i < args.size(); i += 2) {
     if (i + 1 == args.size()) return SyntaxError();
     if (EqualsIgnoreCase(args[i], "entriesadded")) {
-      const std::optional<int64_t> number = ParseInt64(args[i + 1]);
+      const std::optional<int64_t> number = ParseInt64(ArgAt(args, i + 1));
       if (!number.has_value()) return NotAnIntegerError();
       if (*number < 0) return Reply::Error("ERR entries_added must be positive");
       added = static_cast<uint64_t>(*number);
     } else if (EqualsIgnoreCase(args[i], "maxdeletedid")) {
-      deleted = ParseStreamId(args[i + 1], 0);
+      deleted = ParseStreamId(ArgAt(args, i + 1), 0);
       if (!deleted.has_value()) return InvalidStreamIdError();
       if (*deleted > *last) {
         return Reply::Error(

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -62,9 +63,9 @@ std::optional<Reply> ParseSteps(const Command& command, bool read_only,
     const size_t left = args.size() - i - 1;
     const bool get = EqualsIgnoreCase(args[i], "get"), set = EqualsIgnoreCase(args[i], "set");
     if (EqualsIgnoreCase(args[i], "overflow") && left >= 1) {
-      const bool wrap = EqualsIgnoreCase(args[i + 1], "wrap");
-      const bool saturate = EqualsIgnoreCase(args[i + 1], "sat");
-      if (!wrap && !saturate && !EqualsIgnoreCase(args[i + 1], "fail")) {
+      const bool wrap = EqualsIgnoreCase(ArgAt(args, i + 1), "wrap");
+      const bool saturate = EqualsIgnoreCase(ArgAt(args, i + 1), "sat");
+      if (!wrap && !saturate && !EqualsIgnoreCase(ArgAt(args, i + 1), "fail")) {
         return Reply::Error("ERR Invalid OVERFLOW type specified");
       }
       overflow = wrap ? Overflow::kWrap : saturate ? Overflow::kSaturate : Overflow::kFail;
@@ -73,16 +74,16 @@ std::optional<Reply> ParseSteps(const Command& command, bool read_only,
     }
     const bool add = EqualsIgnoreCase(args[i], "incrby");
     if (!(get && left >= 2) && !((set || add) && left >= 3)) return SyntaxError();
-    const std::optional<FieldType> type = ParseFieldType(args[i + 1]);
+    const std::optional<FieldType> type = ParseFieldType(ArgAt(args, i + 1));
     if (!type.has_value()) {
       return Reply::Error(
           "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported "
           "but "
           "i64 is.");
     }
-    const std::optional<uint64_t> offset = ParseFieldOffset(args[i + 2], *type);
+    const std::optional<uint64_t> offset = ParseFieldOffset(ArgAt(args, i + 2), *type);
     if (!offset.has_value()) return BitOffsetError();
-    const std::optional<int64_t> value = get ? 0 : ParseInt64(args[i + 3]);
+    const std::optional<int64_t> value = get ? 0 : ParseInt64(ArgAt(args, i + 3));
     if (!value.has_value()) return NotAnIntegerError();
     if (read_only && !get) {
       return Reply::Error("ERR BITFIELD_RO only supports the GET subcommand");

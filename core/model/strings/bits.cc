@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -55,14 +56,14 @@ std::variant<BitRange, Reply> ParseRange(const Command& command, size_t from, si
                                          bool* open) {
   const auto& args = command.args;
   if (args.size() > from + 3) return SyntaxError();
-  const bool in_bits = args.size() == from + 3 && EqualsIgnoreCase(args[from + 2], "bit");
-  if (args.size() == from + 3 && !in_bits && !EqualsIgnoreCase(args[from + 2], "byte")) {
+  const bool in_bits = args.size() == from + 3 && EqualsIgnoreCase(ArgAt(args, from + 2), "bit");
+  if (args.size() == from + 3 && !in_bits && !EqualsIgnoreCase(ArgAt(args, from + 2), "byte")) {
     return SyntaxError();
   }
   if (args.size() == from + 1 && open == nullptr) return SyntaxError();
   std::optional<int64_t> first = 0, last = -1;
   if (args.size() > from) first = ParseInt64(args[from]);
-  if (args.size() > from + 1) last = ParseInt64(args[from + 1]);
+  if (args.size() > from + 1) last = ParseInt64(ArgAt(args, from + 1));
   if (!first.has_value() || !last.has_value()) return NotAnIntegerError();
   if (open != nullptr) *open = args.size() <= from + 1;
   const auto size = static_cast<int64_t>(in_bits ? bytes * 8 : bytes);

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -32,7 +33,7 @@ std::optional<Reply> Parse(const Command& command, LcsOptions& options) {
     } else if (EqualsIgnoreCase(args[i], "withmatchlen")) {
       options.match_lengths = true;
     } else if (EqualsIgnoreCase(args[i], "minmatchlen") && i + 1 < args.size()) {
-      const std::optional<int64_t> least = ParseInt64(args[++i]);
+      const std::optional<int64_t> least = ParseInt64(ArgAt(args, ++i));
       if (!least.has_value()) return NotAnIntegerError();
       options.least = std::max<int64_t>(*least, 0);
     } else {

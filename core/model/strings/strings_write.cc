@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/threshold.h"
+#include "core/model/arguments.h"
 #include "core/model/command_table.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -93,7 +94,7 @@ Reply EvaluateSetnx(const Command& command, Keyspace& keys) {
 Reply EvaluateMset(const Command& command, Keyspace& keys) {
   if (command.args.size() % 2 != 0) return WrongArityError(command.spec->name);
   for (size_t i = 0; i < command.args.size(); i += 2) {
-    Write(keys, command.args[i], command.args[i + 1], 0);
+    Write(keys, command.args[i], ArgAt(command.args, i + 1), 0);
   }
   return Reply::Ok();
 }

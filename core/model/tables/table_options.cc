@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/model/arguments.h"
 #include "core/model/element_name.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
@@ -49,18 +50,18 @@ std::optional<Reply> SetOnce(const TableSchema& schema, const std::string& name,
 // Returns whether `words` begin with the keyword INDEX. If a type follows, "index" is the name of
 // the next column instead.
 bool IsIndexTrait(Words words) {
-  if (words.empty() || !Is(words[0], "index")) return false;
-  return words.size() == 1 || !ParseColumnType(words[1]).has_value();
+  if (words.empty() || !Is(ArgAt(words, 0), "index")) return false;
+  return words.size() == 1 || !ParseColumnType(ArgAt(words, 1)).has_value();
 }
 
 // Consumes KEY or NOT NULL in a column definition. Returns false if neither comes next.
 bool TakeTrait(Words& words, Column& column) {
-  if (!words.empty() && Is(words[0], "key")) {
+  if (!words.empty() && Is(ArgAt(words, 0), "key")) {
     column.key = true;
     words = words.subspan(1);
     return true;
   }
-  if (words.size() < 2 || !Is(words[0], "not") || !Is(words[1], "null")) return false;
+  if (words.size() < 2 || !Is(ArgAt(words, 0), "not") || !Is(ArgAt(words, 1), "null")) return false;
   column.not_null = true;
   words = words.subspan(2);
   return true;
@@ -112,7 +113,7 @@ class ScanParser {
 
  private:
   std::optional<Reply> TakeOption() {
-    const std::string word = rest_[0];
+    const std::string word = ArgAt(rest_, 0);
     rest_ = rest_.subspan(1);
     if (Is(word, "columns")) {
       return TakeProjection(schema_, std::exchange(rest_, {}), options_.columns);
@@ -133,7 +134,7 @@ class ScanParser {
 
   std::optional<Reply> TakeLimit() {
     if (rest_.empty()) return SyntaxError();
-    const std::optional<int64_t> limit = ParseInt64(rest_[0]);
+    const std::optional<int64_t> limit = ParseInt64(ArgAt(rest_, 0));
     if (!limit.has_value() || *limit <= 0) return LimitError();
     options_.limit = static_cast<uint64_t>(*limit);
     rest_ = rest_.subspan(1);
@@ -142,11 +143,11 @@ class ScanParser {
 
   std::optional<Reply> TakeCondition() {
     if (rest_.size() < 3) return SyntaxError();
-    const std::optional<size_t> column = schema_.Find(rest_[0]);
-    if (!column.has_value()) return UnknownColumnError(rest_[0]);
-    const std::optional<Condition::Operator> is = ParseOperator(rest_[1]);
-    if (!is.has_value()) return OperatorError(rest_[1]);
-    std::optional<Datum> value = ParseDatum(schema_.columns[*column].type, rest_[2]);
+    const std::optional<size_t> column = schema_.Find(ArgAt(rest_, 0));
+    if (!column.has_value()) return UnknownColumnError(ArgAt(rest_, 0));
+    const std::optional<Condition::Operator> is = ParseOperator(ArgAt(rest_, 1));
+    if (!is.has_value()) return OperatorError(ArgAt(rest_, 1));
+    std::optional<Datum> value = ParseDatum(schema_.columns[*column].type, ArgAt(rest_, 2));
     if (!value.has_value()) return BadValueError(schema_.columns[*column]);
     options_.where.push_back({*column, *is, *std::move(value)});
     rest_ = rest_.subspan(3);
@@ -165,7 +166,7 @@ class ScanParser {
   }
 
   std::optional<Reply> TakePrefix() {
-    const std::optional<int64_t> count = rest_.empty() ? std::nullopt : ParseInt64(rest_[0]);
+    const std::optional<int64_t> count = rest_.empty() ? std::nullopt : ParseInt64(ArgAt(rest_, 0));
     const auto key_columns = static_cast<int64_t>(schema_.Key().size());
     if (!count.has_value()) return NotAnIntegerError();
     if (*count < 1 || *count > key_columns) return KeyValuesError(schema_);
@@ -207,10 +208,10 @@ class ScanParser {
 std::variant<TableSchema, Reply> ParseColumns(Words words) {
   TableSchema schema;
   while (!words.empty()) {
-    Column column{++schema.last_id, words[0], ColumnType::kInt64, false, false};
+    Column column{++schema.last_id, ArgAt(words, 0), ColumnType::kInt64, false, false};
     if (!IsColumnName(column.name)) return ColumnNameError(column.name);
     if (schema.Find(column.name).has_value()) return ColumnTwiceError(column.name);
-    const std::string type_name = words.size() < 2 ? "" : words[1];
+    const std::string type_name = words.size() < 2 ? "" : ArgAt(words, 1);
     const std::optional<ColumnType> type = ParseColumnType(type_name);
     if (!type.has_value()) return ColumnTypeError(column.name, type_name);
     column.type = *type;
@@ -236,16 +237,17 @@ std::variant<TableSchema, Reply> ParseColumns(Words words) {
 std::variant<RowChange, Reply> ParseRowChange(const TableSchema& schema, Words words) {
   RowChange change;
   change.columns.resize(schema.columns.size());
-  for (; !words.empty() && !Is(words[0], "null"); words = words.subspan(2)) {
-    const std::optional<size_t> place = schema.Find(words[0]);
-    if (!place.has_value()) return UnknownColumnError(words[0]);
-    if (words.size() < 2) return NoValueError(words[0]);
-    std::optional<Datum> datum = ParseDatum(schema.columns[*place].type, words[1]);
-    if (auto error = SetOnce(schema, words[0], std::move(datum), change)) return *std::move(error);
+  for (; !words.empty() && !Is(ArgAt(words, 0), "null"); words = words.subspan(2)) {
+    const std::optional<size_t> place = schema.Find(ArgAt(words, 0));
+    if (!place.has_value()) return UnknownColumnError(ArgAt(words, 0));
+    if (words.size() < 2) return NoValueError(ArgAt(words, 0));
+    std::optional<Datum> datum = ParseDatum(schema.columns[*place].type, ArgAt(words, 1));
+    if (auto error = SetOnce(schema, ArgAt(words, 0), std::move(datum), change))
+      return *std::move(error);
   }
   if (words.size() == 1) return SyntaxError();
   for (size_t i = 1; i < words.size(); ++i) {
-    if (auto error = SetOnce(schema, words[i], Datum(), change)) return *std::move(error);
+    if (auto error = SetOnce(schema, ArgAt(words, i), Datum(), change)) return *std::move(error);
   }
   for (const size_t i : schema.Key()) {
     if (!change.columns[i].has_value()) return KeyColumnMissingError(schema.columns[i]);
@@ -265,7 +267,7 @@ std::variant<std::string, Reply> ParseKey(const TableSchema& schema, Words words
   std::string bytes;
   for (size_t i = 0; i < words.size(); ++i) {
     const Column& column = schema.columns[key[i]];
-    const std::optional<Datum> datum = ParseDatum(column.type, words[i]);
+    const std::optional<Datum> datum = ParseDatum(column.type, ArgAt(words, i));
     if (!datum.has_value()) return BadValueError(column);
     AppendKeyColumn(column.type, *datum, bytes);
   }
@@ -280,7 +282,7 @@ std::variant<GetOptions, Reply> ParseGetOptions(const TableSchema& schema, Words
   GetOptions options{std::get<std::string>(std::move(key)), AllColumns(schema)};
   words = words.subspan(count);
   if (words.empty()) return options;
-  if (!Is(words[0], "columns")) return SyntaxError();
+  if (!Is(ArgAt(words, 0), "columns")) return SyntaxError();
   if (auto error = TakeProjection(schema, words.subspan(1), options.columns)) {
     return *std::move(error);
   }
