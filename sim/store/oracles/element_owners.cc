@@ -1,11 +1,15 @@
 // Oracle "elements have owners": each stored element belongs to a key that exists, and the counts
-// and the index of expiry times describe exactly these keys. No reply shows a violation, but it
-// leaks space, or keeps expired keys for ever.
+// and indexes describe exactly these keys and elements. Replies need not show a violation, but it
+// leaks space, keeps expired keys for ever, or turns a lookup into a scan.
+#include <algorithm>
+#include <bit>
 #include <map>
 #include <set>
 #include <string>
 
 #include "core/base/codec.h"
+#include "core/base/imports.h"
+#include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
 #include "core/elements/element_batch.h"
 #include "core/model/object_state.h"
@@ -37,6 +41,16 @@ class ElementOwners final : public Oracle {
     if (entry.value() % (1 + value.live_keys / 16) != 0) return;
     tally().Judged();
     if (const char* const wrong = FindWrong(value, *head, object.elements)) Fail(where + wrong);
+    // Reading all elements may cost only a few times as much as applying the changes.
+    object.unchecked_changes += batch->ops.size();
+    if (object.unchecked_changes * 2 < object.elements.size()) return;
+    object.unchecked_changes = 0;
+    if (track.exemption != nullptr) return tally().Exempt(track.exemption);
+    const auto check = [&](const Key& key) {
+      if (const char* const wrong = FindWrongIn(key, object.elements)) Fail(where + wrong);
+    };
+    for (const auto& [name, key] : head->keys) check(KeyOf(key));
+    for (const auto& [name, key] : object.elements) check(key);
   }
 
  private:
@@ -47,13 +61,20 @@ class ElementOwners final : public Oracle {
   struct Key {
     uint64_t collection = 0;
     int64_t expires_at_ms = 0;
+    model::KeyType type = model::KeyType::kString;
+    uint64_t elements = 0;
   };
   // Only the elements of kOfKeys have a value here.
   using Elements = std::map<std::string, Key>;
   struct Followed {
     EntryId entry;
     Elements elements;
+    size_t unchecked_changes = 0;
   };
+
+  static Key KeyOf(const model::KeyEntry& entry) {
+    return {entry.collection, entry.expires_at_ms, entry.type, entry.elements};
+  }
 
   static void Apply(const ElementBatch& batch, Elements& elements) {
     if (batch.clear) elements.clear();
@@ -64,8 +85,7 @@ class ElementOwners final : public Oracle {
         elements.erase(elements.lower_bound(name),
                        value.empty() ? elements.end() : elements.lower_bound(value));
       } else if (FromBigEndian(name) == kOfKeys) {
-        const model::KeyEntry key = model::DecodeKeyEntry(value).value_or(model::KeyEntry());
-        elements[name] = {key.collection, key.expires_at_ms};
+        elements[name] = KeyOf(model::DecodeKeyEntry(value).value_or(model::KeyEntry()));
       } else {
         elements.try_emplace(name);
       }
@@ -101,12 +121,53 @@ class ElementOwners final : public Oracle {
     return nullptr;
   }
 
+  // Returns what is wrong with the elements of one collection, or null.
+  static const char* FindWrongIn(const Key& key, const Elements& elements) {
+    if (key.type == model::KeyType::kString) return nullptr;
+    const std::string id = ToBigEndian(key.collection);
+    const auto count = [&](const std::string& prefix) {
+      uint64_t found = 0;
+      for (auto at = elements.lower_bound(prefix);
+           at != elements.end() && at->first.starts_with(prefix); ++at)
+        ++found;
+      return found;
+    };
+    constexpr const char* kMiscounts = " counts the elements of a key wrongly";
+    if (key.type == model::KeyType::kSortedSet) {
+      // A member is stored by its name ('m') and by its position ('p').
+      if (count(id + 'm') != key.elements || count(id + 'p') != key.elements) return kMiscounts;
+      return HasRankMarkers(id, elements) ? nullptr : " leaves a wrong rank index";
+    }
+    if (count(id) == key.elements) return nullptr;
+    // A row ('r') of a table with an index has at most one index entry ('i').
+    const bool has_index = key.type == model::KeyType::kTable && count(id + 'r') == key.elements;
+    return has_index && count(id + 'i') <= key.elements ? nullptr : kMiscounts;
+  }
+
+  // Returns true if the sorted set `id` has exactly the markers ('r') that the hashes of its
+  // positions call for, besides the sentinels (core/model/sorted_sets/rank_index.h).
+  static bool HasRankMarkers(const std::string& id, const Elements& elements) {
+    constexpr int kRankLevelsMax = 12;
+    const int bits = THRESHOLD(kRankLevelBits, 5).value();
+    const auto first_of = [&](char kind) { return elements.lower_bound(id + kind); };
+    ptrdiff_t markers = 0;
+    for (auto at = first_of('p'), end = first_of('q'); at != end; ++at) {
+      const std::string position = at->first.substr(id.size() + 1);
+      const int zeros = std::countr_zero(MixSeed(HashOfName(position)));
+      for (int level = std::min(zeros / bits, kRankLevelsMax); level > 0; --level, ++markers) {
+        if (!elements.contains(id + 'r' + static_cast<char>(level) + position)) return false;
+      }
+    }
+    const auto has_position = [&](const auto& one) { return one.first.size() > id.size() + 2; };
+    return std::count_if(first_of('r'), first_of('s'), has_position) == markers;
+  }
+
   std::map<uint32_t, Followed> objects_;  // by ObjectTrack::index
 };
 STORE_ORACLE(
     ElementOwners, "elements have owners",
     "A key that is deleted or replaced leaves no elements behind, and an object's counts and "
-    "expiry times are those of its keys.");
+    "indexes match its keys and elements.");
 
 }  // namespace
 }  // namespace paxosstore::sim
