@@ -31,8 +31,9 @@ WorkloadSpec EverythingOfRedis(const Sizes& sizes) {
   spec.wrong_type = {1, 20};
   spec.sizes = sizes;
   spec.unusual_arguments = {1, 5};
-  spec.mix = MixOfEveryForm({"set/handover", "delifeq", "delex", "eval/undone", "dump", "restore",
-                             "restore/expiring", "object", "memory", "sscan", "zscan"});
+  spec.mix =
+      MixOfEveryForm({"set/handover", "delifeq", "delex", "eval/undone", "dump", "restore",
+                      "restore/expiring", "object", "memory", "sscan", "sscan/special", "zscan"});
   std::erase_if(spec.mix, [](const CommandWeight& one) {
     return FindForm(one.command)->section == "any type: scripts";
   });

@@ -164,6 +164,12 @@ void DrawLongTransactionsRun(RandomStream& random, Scenario* scenario) {
     }
   }
   if (random.Below(4) == 0) HideTimeFromFirstNode(scenario);
+  // Few runs have this focus, so they lower the thresholds of the data types more often.
+  for (const char* name :
+       {"ExpiredKeys", "ListRemovals", "PickedFromAll", "RankLevelBits", "RebuiltElements",
+        "ScriptScanKeys", "ScriptScanNames", "TableIndexKeys"}) {
+    if (random.Below(2) == 0) scenario->thresholds.emplace(name, 1 + random.Below(2));
+  }
   scenario->event_budget = 0;
 }
 

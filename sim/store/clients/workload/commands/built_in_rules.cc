@@ -32,8 +32,12 @@ std::string UniqueNumber(Expansion& e) {
 }
 
 // The keys that share a {tag} differ only in their last letter.
+std::string PrefixOfKeys(Expansion& e) {
+  return e.at.key.starts_with('{') ? e.at.key.substr(0, e.at.key.size() - 1) : "nosort";
+}
+
 std::string PatternOfKeys(Expansion& e) {
-  return e.at.key.starts_with('{') ? e.at.key.substr(0, e.at.key.size() - 1) + "*" : "nosort";
+  return PrefixOfKeys(e) + (e.at.key.starts_with('{') ? "*" : "");
 }
 
 // Draws the number of elements that one command names: `kLeast` or slightly more, but sometimes
@@ -111,6 +115,7 @@ PatternRules BuiltInRules() {
   const std::pair<const char*, std::string (*)(Expansion&)> computed[] = {
       {"key", [](Expansion& e) { return e.at.key; }},
       {"other", [](Expansion& e) { return e.at.other_key; }},
+      {"key-prefix", PrefixOfKeys},
       {"key-pattern", PatternOfKeys},
       {"unique", [](Expansion& e) { return e.at.unique; }},
       {"unique-number", UniqueNumber},
