@@ -26,6 +26,12 @@ void Applier::CheckInvariants(const Object& object) const {
   CHECK_LE(applied, object.log().chosen());
   CHECK(applied == EntryId() || object.IsInEngine());
   CHECK(!IsLinked<ApplyTag>(object) || !object.engine.unapplied.empty());
+  // An entry that the engine lacks is about to be applied or copied. This is not so if the engine
+  // has dropped the object as damaged, or if the object has moved to other nodes and back.
+  const bool is_behind = !object.IsAsLoaded() && HasElements(object.log().chosen_value()) &&
+                         applied != EntryId() && applied < object.log().chosen();
+  if (is_behind && object.log().group().configuration == ConfigurationId())
+    CHECK_MSG(IsLinked<ApplyTag>(object) || copies_->Contains(object), object.name);
   EntryId previous;
   for (const auto& [entry, value] : object.engine.unapplied) {
     // The two are equal if the engine has shown, after a restart, that the entry is chosen.

@@ -23,6 +23,7 @@ class Deadlines {
   // removes it otherwise. Call this when the object has new requests, or when some have ended.
   void Update(Object& object);
   ObjectList<ActiveTag>& active() { return active_; }
+  const ObjectList<ActiveTag>& active() const { return active_; }
   bool empty() const { return active_.empty(); }
   // Returns whether new writes to the replica group `group` must be refused, because its proposals
   // that have timed out but are still undecided use too much memory.

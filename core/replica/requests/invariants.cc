@@ -11,11 +11,33 @@
 #include "core/replica/requests/waiting.h"
 
 namespace paxosstore {
+namespace {
+
+// Only this many of the longest active objects are checked. A stalled object soon becomes one of
+// them.
+constexpr int kActiveObjectsChecked = 8;
+
+// Returns whether the object's queued requests wait for an event that will resume them.
+bool HasReasonToWait(const Object& object, const ShardCore& core, const Members& members) {
+  if (object.requests.scheduled) return true;
+  if (object.log().recovering())
+    return object.protocol.asks_witnesses() || members.generations.rejoining();
+  return object.protocol.reading() || object.log().attempting() || object.AwaitsCopy() ||
+         object.protocol.alarm() == Alarm::kHoldBack || object.IsClaimed() ||
+         core.backlog.bytes() > core.options.backlog_bytes_max / 2;
+}
+
+}  // namespace
 
 void Requests::CheckInvariants() const {
   const bool has_rows = core_->row_path != nullptr && !core_->row_path->idle();
   CHECK(queue.size() == 0 || has_rows || queue.HasScheduled() || !deadlines.empty() ||
         !long_reads_.empty());
+  int checked = 0;
+  for (const Object& object : deadlines.active()) {
+    if (++checked > kActiveObjectsChecked) break;
+    CHECK_MSG(!object.HasQueued() || HasReasonToWait(object, *core_, *members_), object.name);
+  }
   queue.CheckInvariants();
   deadlines.CheckInvariants();
   listing.CheckInvariants();

@@ -76,7 +76,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   }
 
   // Checks that the count of open requests is nonzero only if some component holds a request, and
-  // checks the invariants of the components.
+  // that queued requests wait only for a reason. Also checks the invariants of the components.
   void CheckInvariants() const;
 
   RequestQueue queue;

@@ -1,5 +1,7 @@
 // The invariants of the classes in this folder. They hold between any two events of a shard that
 // has not failed. The headers state them in words.
+#include <bit>
+
 #include "core/base/check.h"
 #include "core/replica/rows/row_requests.h"
 
@@ -31,6 +33,14 @@ void SentBundles::CheckInvariants() const {
       CHECK(active.stage == ActiveRow::Stage::kBundled && !active.started.ops.empty());
       CHECK(active.item.bundle == sent && active.item.index == i);
     });
+    if (bundle.message.reads()) continue;
+    // A proposer keeps the previous value, so that a promotion does not depend on the disk. Only
+    // the first open item is checked, because the check needs a lookup.
+    StoreHandle handle;
+    const ActiveRow& first = *bundle.rows[static_cast<size_t>(std::countr_zero(bundle.open))];
+    const StoredRow row = objects_->rows.Find(first.name, &handle).stored;
+    if (row.memory != nullptr && row.memory->bundled)
+      CHECK(row.chosen == EntryId() || row.memory->cached());
   }
 }
 
