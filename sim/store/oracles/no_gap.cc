@@ -305,6 +305,7 @@ class NoGap final : public Oracle {
   }
   void OnRequest(const ServedCall& call, const Request& request) override;
   void OnResult(const ServedCall& call, const Result& result) override;
+  void OnServing(ObservedReplica& self) override { NoteDataFormat(self); }
   void OnTick(ObservedReplica& self) override;
   void OnProcessEnd(ObservedReplica& self) override;
 
@@ -336,6 +337,7 @@ class NoGap final : public Oracle {
   size_t CountBack(NodeId node, ShardId shard, const Holders& holders, Instant since) const;
   // Returns true if `node` must know by `now` that a majority of the replica group has full disks.
   bool KnowsOfFullDisks(NodeId node, const Holders& holders, Instant now) const;
+  void NoteDataFormat(const ObservedReplica& self);
   void Note(const Holders& holders, Instant since, const Latencies& more);
 
   const Health* const health_ = &cluster().health();
@@ -351,6 +353,8 @@ class NoGap final : public Oracle {
   Instant turned_away_at_;  // when a replica last refused a forwarded request
   // When any node first served a declared prefix, which shows that the cluster has adopted them.
   std::optional<Instant> adopted_at_;
+  // From this time on, all replicas have a data format that allows every database.
+  Instant upgraded_at_;
   paxsim::Tally& tight_bound_ = tally("tight bound");
   paxsim::Tally& refusals_ = tally("refusals");
   PerReplica<std::unique_ptr<Answers>> answers_;
@@ -495,6 +499,7 @@ void NoGap::OnSend(const Hop& hop, const Message& message) {
 
 void NoGap::OnRequest(const ServedCall& call, const Request& request) {
   const ObservedReplica& self = *call.replica;
+  NoteDataFormat(self);
   if (answers_[self] == nullptr)
     answers_[self] = std::make_unique<Answers>(this, self.node(), self.shard_id());
   answers_[self]->Begin(call, request);
@@ -504,7 +509,14 @@ void NoGap::OnResult(const ServedCall& call, const Result& result) {
   answers_[*call.replica]->End(call, result, Now());
 }
 
+void NoGap::NoteDataFormat(const ObservedReplica& self) {
+  if (cluster().options().old_data_format == 0 || self.shard() == nullptr) return;
+  if (self.entries().data_format() < kDataFormatOfAllDatabases)
+    upgraded_at_ = Now() + ObservedReplica::kTickEvery * 3;
+}
+
 void NoGap::OnTick(ObservedReplica& self) {
+  NoteDataFormat(self);
   if (answers_[self] != nullptr) answers_[self]->Check(Now());
 }
 
@@ -759,8 +771,7 @@ Exemption Answers::FindDisturbance(const Asked& asked) const {
   if (!bounds.idle.has_value()) return bounds.timing.loses_messages ? kLossyLinks : kOtherBuild;
   if (!streams_.at(asked.stream).has_answered) return kClusterStarts;
   if (asked.waits == kBlocks) return kBlocks;
-  if (no_gap_->cluster().options().old_data_format != 0 &&
-      asked.object.starts_with(kDatabaseMarker))
+  if (asked.at < no_gap_->upgraded_at_ && asked.object.starts_with(kDatabaseMarker))
     return "the database is refused until an upgrade is complete";
   // A pipeline or a queue explains an idle time only if some request was refused or has timed out.
   if (asked.waits != nullptr && std::max(failed_at_, no_gap_->turned_away_at_) >= asked.at)
