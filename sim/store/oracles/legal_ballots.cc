@@ -7,7 +7,8 @@
 // - A unanimous ballot is sent before it is durable, so it belongs to one incarnation of its
 //   proposer.
 // - A replica that gets an object may have held and removed it before. So its rounds are above all
-//   that it used before it got the object.
+//   that it used before it got the object. It cannot know which those were, so it skips the
+//   billion rounds that belong to each earlier configuration.
 // - A replica votes at a unanimous ballot only in the configuration that the ballot names, and
 //   gives that vote up only for an ordinary ballot.
 #include <algorithm>
@@ -94,6 +95,8 @@ class LegalBallots final : public Oracle {
     highest[held_since] = std::max(highest[held_since], ballot.round);
     while (held_since != ConfigurationId() && IsHolder(members, held_since.Previous(), self.node()))
       held_since = held_since.Previous();
+    if (self.DiskIsSound() && ballot.round <= held_since.value() * uint64_t{1'000'000'000})
+      return "that round belongs to a configuration from before it got the object";
     const bool is_above = std::ranges::all_of(highest, [&](const auto& used) {
       return used.first >= held_since || used.second < ballot.round;
     });

@@ -293,7 +293,7 @@ TEST_F(ClaimsTest, AReplicaThatGetsAnObjectBackUsesHigherRounds) {
   cluster_[n1].OnBallot("k", EntryId(1), {5, n1}, nullptr);
   Change({n2, n3, n4});
   Change({n1, n2, n3, n4});
-  cluster_[n1].OnBallot("k", EntryId(1), {6, n1}, nullptr);
+  cluster_[n1].OnBallot("k", EntryId(1), {2'000'000'001, n1}, nullptr);
   ExpectFine();
   cluster_[n1].OnBallot("k", EntryId(2), {5, n1}, nullptr);
   ExpectFailure("ballots are legal", "before it got the object");
