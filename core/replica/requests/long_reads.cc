@@ -63,6 +63,7 @@ class LongReads::Read final : public ReadPace {
   std::vector<model::Reply> replies;
   bool begun = false;
   bool changed = false;
+  bool overtaken = false;  // A later read of the same connection has been evaluated.
 
  private:
   bool ReadOn() override {
@@ -89,6 +90,13 @@ void LongReads::Start(const Object& object, OpPtr op) {
   SOMETIMES(kReadInPieces);
   reads_.push_back(std::make_unique<Read>(object, core_, std::move(spare_stack_), std::move(op)));
   Schedule();
+}
+
+void LongReads::OnLaterRead(const Request& later) {
+  if (later.connection == 0) return;
+  for (const auto& read : reads_)
+    read->overtaken |=
+        read->op->request.connection == later.connection && read->name == later.object;
 }
 
 void LongReads::RefuseAll(const std::string& reason) {
@@ -139,10 +147,11 @@ void LongReads::Finish(Read& read) {
                           Result{Outcome::kOk, std::move(read.replies), read.version, {}});
   }
   // An element was damaged, or a key has expired. The ordinary read path handles both cases. But
-  // the read must not see the effects of requests that arrived after it.
+  // the read must not see the effects of requests that arrived after it, nor a later time than
+  // the reads behind it in its pipeline.
   Object* const object = objects_->Get(read.name);
-  if (object == nullptr || object->log().chosen() != read.version || object->HasQueued() ||
-      object->HasBatch() || !object->requests.reading.empty()) {
+  if (read.overtaken || object == nullptr || object->log().chosen() != read.version ||
+      object->HasQueued() || object->HasBatch() || !object->requests.reading.empty()) {
     return queue_->Finish(std::move(read.op), Evaluator::Overtaken());
   }
   read.op->pieces = Op::Pieces::kOne;

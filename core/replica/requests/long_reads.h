@@ -23,6 +23,9 @@ class LongReads {
   // REQUIRES: `object.decoded.state` is that of the newest chosen log entry, without changes, and
   // the storage engine has applied that entry.
   void Start(const Object& object, OpPtr op);
+  // Call this before a read is evaluated. An earlier long read of the same connection and object
+  // is then not repeated, because the repetition would take effect after `later`.
+  void OnLaterRead(const Request& later);
   void RefuseAll(const std::string& reason);
   // The progress of a long read: there is no such read here (kUnknown), it is queued and has not
   // run yet (kWaits), or it is partly evaluated (kBegun).

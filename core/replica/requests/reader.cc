@@ -103,6 +103,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       put_back(op);
       return true;
     }
+    long_reads_->OnLaterRead((*op)->request);
     clock_->Stamp(object.decoded.state);
     std::vector<model::Reply> replies;
     bool changed = evaluator_->Run(object, **op, replies);

@@ -188,6 +188,34 @@ TEST(Reader, ALongReadIsRepeatedOnlyIfNoLaterReadHasBegun) {
   }
 }
 
+// A repetition would remove the keys that have expired since the later read has returned them.
+TEST(Reader, ALongReadIsNotRepeatedAfterALaterReadOfItsConnection) {
+  for (const uint64_t later_connection : {1u, 2u}) {
+    std::optional<Outcome> first, later;
+    ServingReplica replica({.read_elements_max = 4});
+    AddEightFieldsAndAnExpiredKey(replica);
+    const auto ask = [&](uint64_t connection, std::vector<std::string> words,
+                         std::optional<Outcome>* outcome) {
+      Request request;
+      request.object = "long";
+      request.connection = connection;
+      request.commands.push_back(std::get<model::Command>(model::ParseCommand(std::move(words))));
+      replica.requests.Submit(std::move(request),
+                              [outcome](const Result& result) { *outcome = result.outcome; });
+    };
+    ask(1,
+        {"EVAL_RO", "redis.call('HVALS','long') return redis.call('GET','{long}t')", "1", "long"},
+        &first);
+    ask(later_connection, {"TYPE", "long"}, &later);
+    replica.Run(Microseconds(1));
+    ASSERT_TRUE(replica.DeliverSent());
+    replica.Run(Milliseconds(1));
+    replica.Exchange();
+    EXPECT_EQ(later, Outcome::kOk);
+    EXPECT_EQ(first, later_connection == 1 ? Outcome::kRefused : Outcome::kOk);
+  }
+}
+
 TEST(Reader, ARepeatedLongReadSeesNoNewerVersionThanALaterRead) {
   // Another replica changes the object while the large read is being retried: either while the
   // retry waits for a read quorum, or while it proposes to remove the expired key that it found.
