@@ -13,6 +13,7 @@
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/fault_free.h"
 #include "sim/store/oracles/observed_cluster.h"
+#include "sim/store/oracles/preferred_replica.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -182,7 +183,8 @@ class ForwardingRules final : public Oracle {
 
   void CheckPreferred(const Hop& hop, const Request& request) {
     const Configuration& members = cluster().NewestOf(hop.shard);
-    const NodeId preferred = cluster().placement().PreferredReplica(request.object, members);
+    const NodeId preferred =
+        ExpectedPreferredReplica(request.object, members, cluster().placement().shards());
     auto& avoided = nodes_[hop.from].avoided;
     if (hop.to == preferred && avoided.erase({hop.shard, preferred}) > 0)
       tally("preferred replica").Judged();

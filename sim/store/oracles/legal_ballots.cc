@@ -15,6 +15,7 @@
 #include <map>
 
 #include "sim/store/oracles/observed_cluster.h"
+#include "sim/store/oracles/preferred_replica.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -73,8 +74,9 @@ class LegalBallots final : public Oracle {
                         const Value* previous) {
     if (previous == nullptr || previous->skips()) {
       const Placement& placement = self.book().placement();
-      const NodeId owner = placement.PreferredReplica(
-          self.book().TrackOf(object).name, placement.InitialMembersOf(self.book().shard()));
+      const NodeId owner = ExpectedPreferredReplica(self.book().TrackOf(object).name,
+                                                    placement.InitialMembersOf(self.book().shard()),
+                                                    placement.shards());
       return self.node() == owner ? nullptr : "the unwritten object belongs to another replica";
     }
     if (previous->id.proposer != self.node()) return "another replica proposed the entry before";

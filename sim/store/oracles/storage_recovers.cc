@@ -27,8 +27,11 @@ class StorageRecovers final : public Oracle {
     const ObservedReplica& self = cluster().replica(node, object);
     if (record.value == nullptr || self.shard() == nullptr) return;
     const Value& value = *record.value;
+    // The first bytes of a state and of a request window name their encodings.
     const uint32_t needed = std::max(
-        {model::DataFormatOf(value.payload), value.skips() ? kDataFormatOfDefaultObjects : 0,
+        {value.payload.starts_with('\x05') ? model::kDataFormatOfScriptTime : 0,
+         value.payload.starts_with('\x06') ? model::kDataFormatOfKeyVersions : 0,
+         value.skips() ? kDataFormatOfDefaultObjects : 0,
          value.window.starts_with(std::string_view("\x80\x00", 2)) ? kDataFormatOfTokens : 0});
     if (needed > self.entries().data_format() && self.IsUnharmed())
       Fail(self, "stores a value of " + object.name + " that needs a later data format");
