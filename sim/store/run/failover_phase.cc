@@ -21,6 +21,7 @@ constexpr int kWarmUpRequests = 24;
 // A case fails only if the failover is too slow in each of this many trials.
 constexpr int kTrials = 3;
 constexpr Duration kRestAfterRequest = Milliseconds(20);
+constexpr Duration kReconnectMax = Seconds(1);
 // A token may be a second ahead, so two clocks with smaller errors cannot make a request expire.
 constexpr int64_t kClockErrorMaxMs = 400;
 
@@ -30,6 +31,8 @@ struct FailoverCase {
   std::string key;
   NodeId asked, dead, writer;
   bool writes = false;
+  // If this is true, `dead` keeps running, and only the connection to it breaks under the request.
+  bool breaks = false;
 };
 
 class FailoverPhase {
@@ -38,7 +41,12 @@ class FailoverPhase {
 
   void Run(int cases) {
     SetSteadyLatencies(world_, injector_, one_way_);
-    for (int number = 0; number < cases; ++number) Check(DrawCase(number));
+    for (int number = 0; number < cases; ++number) {
+      FailoverCase one = DrawCase(number);
+      Check(one);
+      one.breaks = !one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) == 0;
+      if (one.breaks) Check(one);
+    }
     RestoreLatencies(world_, injector_);
   }
 
@@ -64,6 +72,8 @@ class FailoverPhase {
   // millisecond.
   Duration DelayMax(const FailoverCase& one) {
     const Duration round_trip = one_way_ * 2;
+    // A forwarding node needs no time-out to notice a broken connection.
+    if (one.breaks) return round_trip * 3 / 4;
     if (!one.writes && std::ranges::count(world_.HoldersOf(one.key), one.asked) > 0)
       return round_trip * 5 / 4;
     return round_trip * 2 + Milliseconds(1) + kLogWritesMax;
@@ -83,7 +93,8 @@ class FailoverPhase {
     }
     world_.Abort(kFailoverName, std::string(one.writes ? "a write" : "a read") + " at n" +
                                     ToString(one.asked) + " takes " + ToString(delay) +
-                                    " longer when n" + ToString(one.dead) + " has stopped; " +
+                                    " longer when n" + ToString(one.dead) +
+                                    (one.breaks ? " is disconnected; " : " has stopped; ") +
                                     ToString(DelayMax(one)) + " are allowed");
   }
 
@@ -118,10 +129,22 @@ class FailoverPhase {
       usual = Time(one.asked, one.key, one.writes);
     }
     Time(one.writer, one.key, /*writes=*/true);
+    if (one.breaks) return TimeWithBreak(one) - usual;
     Inject(faults::kPause, one.dead);
     const Duration took = Time(one.asked, one.key, one.writes);
     Inject(faults::kResume, one.dead);
     return took - usual;
+  }
+
+  Duration TimeWithBreak(const FailoverCase& one) {
+    world_.queue().Schedule(
+        world_.now() + one_way_ / 8, kWorld, EventKind::kFault, [&world = world_, one] {
+          world.network().ResetConnection(one.asked, one.dead);
+          world.health().BeginFault(one.asked, NodeFault::kCutOff, world.now() + kReconnectMax);
+        });
+    const Duration took = Time(one.asked, one.key, one.writes);
+    world_.RunFor(kReconnectMax);
+    return took;
   }
 
   // Returns how long the node takes to carry out a request, or the time limit of requests if it
