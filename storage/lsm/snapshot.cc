@@ -153,7 +153,8 @@ std::unique_ptr<RecordCursor> Snapshot::NewRecordCursor(EntryId changed_after) c
     children.push_back(
         state_.skips_damage
             ? std::make_unique<TableCursor>(state_.cache, std::move(tables), OnGap(ignore))
-            : std::make_unique<TableCursor>(state_.cache, std::move(tables), changed_after));
+            : std::make_unique<TableCursor>(state_.cache, std::move(tables), state_.prefix,
+                                            changed_after));
   };
   const std::string end = PrefixEnd(state_.prefix);
   for (uint32_t i = 0; i < kLevels; ++i) {

@@ -5,8 +5,9 @@
 
 namespace paxosstore::storage::lsm {
 
-TableCursor::TableCursor(TableCache* cache, std::vector<TablePtr> tables, EntryId skip_upto)
-    : cache_(cache), tables_(std::move(tables)), skip_upto_(skip_upto) {}
+TableCursor::TableCursor(TableCache* cache, std::vector<TablePtr> tables, std::string_view prefix,
+                         EntryId skip_upto)
+    : cache_(cache), tables_(std::move(tables)), prefix_(prefix), skip_upto_(skip_upto) {}
 
 TableCursor::TableCursor(TableCache* cache, std::vector<TablePtr> tables, OnGap on_gap)
     : cache_(cache), tables_(std::move(tables)), on_gap_(std::move(on_gap)) {}
@@ -38,11 +39,7 @@ bool TableCursor::OpenBlock(size_t block) {
   block_index_ = block;
   if (loaded) return true;
   block_ = nullptr;
-  // The block before a gap is read, so that a scan of an earlier object ends there and does not
-  // fail.
-  const bool precedes_gap = block + 1 < reader_->blocks() && reader_->block(block + 1).gap;
-  if (skip_upto_ > EntryId() && reader_->block(block).newest <= skip_upto_ && !precedes_gap)
-    return false;
+  if (skip_upto_ > EntryId() && reader_->block(block).newest <= skip_upto_) return false;
   absl::StatusOr<std::shared_ptr<const Block>> read =
       on_gap_ ? reader_->ReadBlock(block) : cache_->ReadBlock(*reader_, block);
   if (!read.ok()) {
@@ -57,6 +54,7 @@ bool TableCursor::OpenBlock(size_t block) {
 // To the next block, perhaps of the next table, that can be opened. False at the end.
 bool TableCursor::NextBlock() {
   while (status_.ok()) {
+    if (reader_->block(block_index_).last_key.compare(0, prefix_.size(), prefix_) > 0) return false;
     size_t block = block_index_ + 1;
     if (block >= reader_->blocks()) {
       if (!OpenTable(table_ + 1)) return false;
@@ -73,6 +71,7 @@ bool TableCursor::PreviousBlock() {
       if (table_ == 0 || !OpenTable(table_ - 1)) return false;
       block_index_ = reader_->blocks();
     }
+    if (reader_->block(block_index_ - 1).last_key < prefix_) return false;
     if (OpenBlock(block_index_ - 1)) return true;
   }
   return false;

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -19,8 +20,11 @@ using OnGap = absl::AnyInvocable<void(const TableInfo& table, const KeyInterval&
 class TableCursor : public RecordCursor {
  public:
   // `tables` are in the order of their keys and do not overlap. The cursor may skip blocks whose
-  // entries are all at or before `skip_upto`. `cache` must outlive the cursor.
-  TableCursor(TableCache* cache, std::vector<TablePtr> tables, EntryId skip_upto = EntryId());
+  // entries are all at or before `skip_upto`. It ends before a block that cannot hold a key with
+  // `prefix`, so that damage to other objects does not affect it. `cache` and `prefix` must outlive
+  // the cursor.
+  TableCursor(TableCache* cache, std::vector<TablePtr> tables, std::string_view prefix,
+              EntryId skip_upto);
   // For reading everything once, forward only. It does not use the cache of blocks, and continues
   // after damage.
   TableCursor(TableCache* cache, std::vector<TablePtr> tables, OnGap on_gap);
@@ -50,6 +54,7 @@ class TableCursor : public RecordCursor {
 
   TableCache* const cache_;
   const std::vector<TablePtr> tables_;
+  const std::string_view prefix_;
   const EntryId skip_upto_;
   OnGap on_gap_;
   size_t table_ = 0;

@@ -175,6 +175,25 @@ TEST(TruncatedTable, StillGivesTheChangesOfEarlierObjects) {
   EXPECT_TRUE(engine.ReadChanges(NameOf(0), EntryId(50), {}, 1000).ok());
 }
 
+TEST(DamagedBlock, DoesNotFailTheReadsOfOtherObjects) {
+  Filled filled(Lsm());
+  // Each value fills a block. The block of "c" is the only one with a second entry.
+  for (const char* object : {"a", "b", "c", "c", "d", "e"})
+    filled.Apply(object, {Kind::kPut, "name", std::string(5'000, 'v')});
+  ASSERT_TRUE(filled.machine.Flush().ok());
+  filled.Inject("lsm-0", 12'500);
+  StorageEngine& engine = filled.machine.engine();
+  EXPECT_FALSE(engine.ReadChanges("c", EntryId(1), {}, 1000).ok());
+  EXPECT_TRUE(engine.ReadChanges("a", EntryId(1), {}, 1000).ok());
+  const auto view = engine.Snapshot("d");
+  const auto cursor = view->NewCursor();
+  cursor->SeekToLast();
+  ASSERT_TRUE(cursor->Valid());
+  cursor->Previous();
+  EXPECT_FALSE(cursor->Valid());
+  EXPECT_TRUE(cursor->status().ok());
+}
+
 TEST(Quarantine, HasTheTablesOfAnLsmTreeWhoseManifestsAreDamaged) {
   Filled filled(Lsm());
   filled.Fill(4, 500);
