@@ -117,6 +117,33 @@ TEST_P(OnAFullDisk, ItComesToRest) {
 INSTANTIATE_TEST_SUITE_P(Engines, OnAFullDisk, testing::Values(Bitcask(), Lsm(), MainDelta()),
                          [](const auto& one) { return one.param.fixture.name; });
 
+TEST(WithLittleRoom, MainDeltaMergesADeletedRangeWithoutAMainPart) {
+  Filled filled(MainDelta());
+  filled.Fill(1, 3);
+  MainDeltaEngine& engine = MainDeltaOf(filled.machine);
+  engine.SetShortOfRoom(true);
+  ASSERT_TRUE(filled.machine.Settle());
+  ASSERT_EQ(engine.MainBytes(NameOf(0)), 0u);
+  filled.Apply(NameOf(0), {Kind::kDeleteRange, NameOf(0), ""});
+  ASSERT_TRUE(filled.machine.Settle());
+  EXPECT_EQ(engine.stats().live_bytes, 0u);
+}
+
+TEST(FailedRename, LeavesAFreedSegmentReadableForSnapshots) {
+  paxsim::IoErrors errors;
+  Filled filled(Bitcask());
+  filled.Fill(1, 200);
+  StorageEngine& engine = filled.machine.engine();
+  const auto view = engine.Snapshot(NameOf(0));
+  filled.machine.disk().set_io_errors(&errors);
+  errors.Arm(paxsim::IoCall::kRename, 2);  // The first rename may be that of a new segment.
+  filled.Apply(NameOf(0), {Kind::kDeleteRange, NameOf(0), NameOf(200)});
+  ASSERT_TRUE(filled.machine.Settle());
+  ASSERT_EQ(errors.failed(), 1u);
+  std::string value;
+  for (uint64_t i = 0; i < 200; ++i) EXPECT_TRUE(view->Get(NameOf(i), &value).value_or(false)) << i;
+}
+
 TEST(WithRoom, MainDeltaGivesADeletedRangeBack) {
   Filled filled(MainDelta());
   filled.Fill(1, 4'000);
