@@ -4,7 +4,10 @@
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_DAMAGE_H_
 
 #include <cstdint>
+#include <optional>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "sim/store/oracles/probe/engine_host.h"
 
@@ -20,6 +23,14 @@ struct EngineDamage {
   // Whether the file must go to quarantine. If the damage may cost objects, this applies only once
   // it has.
   bool is_kept = false;
+  // Whether the file cannot be opened at the next start.
+  bool fails_to_open = false;
+  // The files that the next start must put in quarantine.
+  std::vector<std::string> quarantined = {};
+  // The number of objects that the first engine to run on the damage may give up.
+  uint64_t objects_max = UINT64_MAX;
+  // If this is set, only the reads of these objects may fail.
+  std::optional<std::set<std::string, std::less<>>> affected = std::nullopt;
 
   bool may_cost() const { return costs_at_start || costs_later; }
 };
@@ -27,7 +38,8 @@ struct EngineDamage {
 // Flips a bit in a file of a running engine that is idle.
 EngineDamage DamageRunningEngine(EngineHost& host, storage::EngineKind kind, RandomStream& random);
 
-// Flips a bit in a file, truncates it or removes it. REQUIRES: `host` is stopped.
+// Flips a bit in a file, truncates it, removes it or makes it fail to open. It may also damage all
+// files of one kind. REQUIRES: `host` is stopped.
 EngineDamage DamageStoppedEngine(EngineHost& host, storage::EngineKind kind, RandomStream& random);
 
 // Checks that the option `keep_damaged`, which `paxosctl recover` uses, passes off no damaged

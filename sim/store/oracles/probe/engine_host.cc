@@ -8,6 +8,31 @@
 
 namespace paxosstore::sim {
 
+// The host's disk with the errors of FailOpens. The disk itself fails an open only for lack of file
+// descriptors, which the engines do not treat as damage.
+class EngineHost::MountedDisk : public Disk {
+ public:
+  explicit MountedDisk(EngineHost* host)
+      : disk_(host->disk_.Mount()), failing_(&host->failing_opens_) {}
+
+  absl::StatusOr<std::unique_ptr<File>> Open(std::string_view name, OpenMode mode) override {
+    if (failing_->count == 0 || name != failing_->file) return disk_->Open(name, mode);
+    --failing_->count;
+    return absl::DataLossError(failing_->file + ": open: input/output error");
+  }
+  absl::Status Rename(std::string_view from, std::string_view to) override {
+    return disk_->Rename(from, to);
+  }
+  absl::Status Remove(std::string_view name) override { return disk_->Remove(name); }
+  absl::StatusOr<std::vector<std::string>> List() const override { return disk_->List(); }
+  void SyncDirectory(Done done) override { disk_->SyncDirectory(std::move(done)); }
+  uint64_t FreeBytes() const override { return disk_->FreeBytes(); }
+
+ private:
+  const std::unique_ptr<SimDisk> disk_;
+  FailingOpens* const failing_;
+};
+
 EngineHost::EngineHost(const SimDirectory::Names& files, storage::EngineOptions options,
                        EngineShadow shadow, ShadowContext context, uint64_t seed)
     : options_(std::move(options)),
@@ -31,7 +56,7 @@ void EngineHost::Start() {
   process_ = std::make_unique<Process>();
   Process& process = *process_;
   process.executor = std::make_unique<SimExecutor>(&queue_, actor_, nullptr);
-  process.disk = disk_.Mount();
+  process.disk = std::make_unique<MountedDisk>(this);
   options_.bitcask.salt = options_.main_delta.salt = random_.Next();
   for (const auto& [name, file] : disk_.directory().cached())
     process.found_files[name] = file->size();
@@ -88,6 +113,7 @@ bool EngineHost::MustFail() const {
 void EngineHost::ClearFaults() {
   process_->fails_barrier = false;
   io_errors_.Clear();
+  failing_opens_ = {};
   disk_.ClearFaults();
   disk_.set_free_bytes(UINT64_MAX);
 }
@@ -101,8 +127,8 @@ void EngineHost::Stop(bool cuts_power) {
 absl::Status EngineHost::Inspect(const storage::EngineOptions& options,
                                  absl::FunctionRef<void(const StorageEngine&)> use) {
   SimExecutor executor(&queue_, actor_, nullptr);
-  const std::unique_ptr<SimDisk> disk = disk_.Mount();
-  ASSIGN_OR_RETURN(const auto set, OpenEngines(disk.get(), &executor, options));
+  MountedDisk disk(this);
+  ASSIGN_OR_RETURN(const auto set, OpenEngines(&disk, &executor, options));
   use(*set);
   return absl::OkStatus();
 }
@@ -157,6 +183,14 @@ storage::lsm::TableSet EngineHost::Tables() {
   const auto manifest = storage::lsm::ReadManifests(disk_.Mount().get(), &io);
   CHECK(manifest.ok());
   return manifest->best.tables;
+}
+
+std::optional<storage::lsm::TableInfo> EngineHost::FindTable(const std::string& file) {
+  if (!file.starts_with("lsm-0")) return std::nullopt;
+  for (const auto& [number, table] : Tables().tables) {
+    if (storage::lsm::TableName(number) == file) return table.info;
+  }
+  return std::nullopt;
 }
 
 std::vector<std::string> EngineHost::Files(std::string_view prefix) const {

@@ -9,7 +9,9 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/store/oracles/probe/probed_engines.h"
@@ -40,10 +42,13 @@ class EngineHost {
   // Flushes, runs until idle, and checks that the changes were reported as durable.
   void Settle();
   void SetShortOfRoom(bool is_short);
-  // Takes note of the result of a change or a flush.
+  // Records the result of a change or a flush. After an error, the engine must report a failure.
   void OnResult(const absl::Status& status) { process_->has_refused |= !status.ok(); }
   // Makes the next barrier fail, as it does after an error of the shard's log.
   void FailNextBarrier() { process_->fails_barrier = true; }
+  // Makes the next `count` attempts of the engines to open `file` fail with an I/O error. It
+  // replaces the previous call.
+  void FailOpens(std::string file, uint64_t count) { failing_opens_ = {std::move(file), count}; }
   // Cancels the faults that have not happened yet, and gives the disk its space back.
   void ClearFaults();
   void Fail(const char* oracle, const std::string& what) const { context_.fail(oracle, what); }
@@ -52,6 +57,8 @@ class EngineHost {
   std::string Read(const std::string& file) const;
   // Returns the tables that the manifest of the LSM-tree lists.
   storage::lsm::TableSet Tables();
+  // Returns the table with this file name, if the manifest lists it.
+  std::optional<storage::lsm::TableInfo> FindTable(const std::string& file);
   // Returns the names that begin with `prefix`, in ascending order.
   std::vector<std::string> Files(std::string_view prefix) const;
 
@@ -73,10 +80,15 @@ class EngineHost {
                        absl::FunctionRef<void(const StorageEngine&)> use);
 
  private:
+  class MountedDisk;
+  struct FailingOpens {
+    std::string file;
+    uint64_t count = 0;
+  };
   // The state between a start and a stop.
   struct Process {
     std::unique_ptr<SimExecutor> executor;
-    std::unique_ptr<SimDisk> disk;
+    std::unique_ptr<Disk> disk;
     std::unique_ptr<storage::EngineSet> set;
     std::unique_ptr<CheckedEngine> checked;
     std::unique_ptr<EngineReader> reader;
@@ -104,6 +116,7 @@ class EngineHost {
   const ActorId actor_ = queue_.AddActor("engines");
   Decisions decisions_;
   IoErrors io_errors_;
+  FailingOpens failing_opens_;
   DiskModel disk_{&queue_, actor_, &decisions_};
   std::unique_ptr<Process> process_;
 };

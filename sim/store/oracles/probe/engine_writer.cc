@@ -30,6 +30,7 @@ EngineWriter::EngineWriter(EngineHost* host, uint64_t seed) : host_(host), rando
 
 // The last objects are rarely drawn, so their data stays in old files.
 const std::string& EngineWriter::DrawObject() {
+  if (is_single_object_) return objects_.front();
   return objects_[random_.Below(1 + random_.Below(objects_.size()))];
 }
 

@@ -23,6 +23,8 @@ class EngineWriter {
   // Applies `batch` at a new entry.
   void Apply(const std::string& object, const ElementBatch& batch);
   const std::string& DrawObject();
+  // While this is set, DrawObject always returns the same object. So no write repairs the others.
+  void set_single_object(bool is_single) { is_single_object_ = is_single; }
 
  private:
   std::string DrawName();
@@ -40,6 +42,7 @@ class EngineWriter {
   std::map<std::string, uint64_t> last_entries_;
   uint64_t imports_ = 0;
   uint64_t last_name_ = 0;
+  bool is_single_object_ = false;
 };
 
 }  // namespace paxosstore::sim

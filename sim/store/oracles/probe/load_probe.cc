@@ -196,27 +196,35 @@ class LoadProbe {
 
   // Returns true if the engine has got rid of the damage.
   bool RunDamageRound() {
+    // If damage hides a recent drop, the object must not return unnoticed.
+    if (random_.Below(2) == 0) host_.OnResult(host_.engine().Drop(writer_.DrawObject()));
+    writer_.set_single_object(random_.Below(2) == 0);
     Settle();
-    const bool keeps_running = random_.Below(4) == 0;
+    const bool keeps_running = random_.Below(kind_ == storage::EngineKind::kLsm ? 2 : 4) == 0;
+    const uint64_t given_up = keeps_running ? loaded().stats().damaged_objects : 0;
     if (!keeps_running) host_.Stop(/*cuts_power=*/false);
     const EngineDamage damage =
         (keeps_running ? DamageRunningEngine : DamageStoppedEngine)(host_, kind_, random_);
     story_ += ", " + damage.description;
     is_harmed_ = damage.costs_later;
     if (!keeps_running) StartAfter(damage);
-    ReadAll();
+    ReadAll(damage);
     Load();
     // A lack of space makes the engine merge, so that it meets the damage.
     host_.SetShortOfRoom(random_.Below(2) == 0);
     Load();
     Settle();
+    writer_.set_single_object(false);
+    if (loaded().stats().damaged_objects - given_up > damage.objects_max)
+      host_.Fail(kEngineShadowName, "the engine gives up objects that the damage does not affect");
     if (damage.is_kept && (!damage.may_cost() || loaded().stats().damaged_objects > 0) &&
         !IsKept(damage.file)) {
       host_.Fail(kEngineShadowName, "the damaged file is deleted instead of put in quarantine");
     }
     // Each start writes the manifest again.
     const bool is_gone =
-        host_.Files(damage.file).empty() || damage.file.starts_with("lsm-manifest");
+        (host_.Files(damage.file).empty() && !host_.FindTable(damage.file).has_value()) ||
+        damage.file.starts_with("lsm-manifest");
     // The objects that the last merges have given up may not be flushed yet.
     host_.Settle();
     // This check reads the headers of new files, and all tables of an LSM-tree.
@@ -224,7 +232,7 @@ class LoadProbe {
       CheckEngineLimits(host_, kind_, /*was_full=*/false);
     host_.Stop(/*cuts_power=*/false);
     StartAfter(is_gone ? EngineDamage() : damage);
-    ReadAll();
+    ReadAll(damage);
     return is_gone;
   }
 
@@ -249,6 +257,14 @@ class LoadProbe {
                        "an LSM-tree goes back to an older state of " + QuoteBytes(object));
         });
     host_.Settle();
+    for (const std::string& file : damage.quarantined) {
+      if (host_.Files("damaged-" + file).empty())
+        host_.Fail(kEngineShadowName, file + " is not put in quarantine");
+    }
+    host_.ClearFaults();
+    // Main/Delta ignores a main file that it cannot open, so the operator has to remove it.
+    if (damage.fails_to_open && damage.file.starts_with("md-main-"))
+      host_.disk().Uninstall(damage.file);
   }
 
   // Unlike ProbeEngineSpace, this check has no restart that would clean up. No damaged table
@@ -266,12 +282,15 @@ class LoadProbe {
     CheckEngineLimits(host_, kind_, /*was_full=*/false);
   }
 
-  void ReadAll() {
-    host_.engine().Visit({}, SIZE_MAX, [this](std::string_view object, EntryId applied) {
+  void ReadAll(const EngineDamage& damage = {}) {
+    const bool is_harmed = is_harmed_;
+    host_.engine().Visit({}, SIZE_MAX, [&](std::string_view object, EntryId applied) {
       if (applied == EntryId() || host_.unchecked().KindOf(object) != kind_) return;
+      is_harmed_ = is_harmed && (!damage.affected.has_value() || damage.affected->contains(object));
       host_.engine().ReadChanges(object, EntryId(), {}, SIZE_MAX).IgnoreError();
-      if (is_harmed_) ReadObject(host_.engine(), object, random_);
+      if (is_harmed) ReadObject(host_.engine(), object, random_);
     });
+    is_harmed_ = is_harmed;
   }
 
   RandomStream random_;
