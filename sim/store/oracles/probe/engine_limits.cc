@@ -123,7 +123,33 @@ class EngineLimits {
            WithGarbage(mains + headers, options.garbage_percent_max));
   }
 
+  void CheckMergingWithLittleSpace(storage::EngineKind kind) const {
+    const uint64_t closed_before = BytesOfClosed("bitcask-0");
+    const auto end_before = EndOfMainFiles();
+    host_.disk().set_free_bytes(0);
+    host_.SetShortOfRoom(true);
+    host_.RunEvents(64);
+    if (EndOfMainFiles() > end_before)
+      host_.Fail(kEngineLimitsName, "a merge begins without space");
+    host_.ClearFaults();
+    host_.RunUntilIdle();
+    // Some garbage cannot be freed, so a Bitcask may stop once it has read as much as it stores.
+    const EngineStats after = engine_.stats();
+    if (kind == storage::EngineKind::kBitcask &&
+        after.read_bytes - stats_.read_bytes < closed_before)
+      Expect("the size of the closed segments on a nearly full disk", BytesOfClosed("bitcask-0"), 0,
+             WithGarbage(after.live_bytes, host_.options().bitcask.garbage_percent_max));
+    host_.SetShortOfRoom(false);
+  }
+
  private:
+  // Returns the name and the size of the newest main file.
+  std::pair<std::string, uint64_t> EndOfMainFiles() const {
+    const std::vector<std::string> files = host_.Files("md-main-");
+    if (files.empty()) return {};
+    return {files.back(), SizeOf(files.back())};
+  }
+
   void CheckTable(Disk* disk, const storage::lsm::PlacedTable& table) const {
     const storage::LsmOptions& options = host_.options().lsm;
     storage::lsm::IoCounters io;
@@ -212,6 +238,29 @@ void CheckEngineLimits(EngineHost& host, storage::EngineKind kind, bool was_full
   if (kind == storage::EngineKind::kBitcask) limits.CheckBitcask();
   if (kind == storage::EngineKind::kLsm) limits.CheckLsm();
   if (kind == storage::EngineKind::kMainDelta) limits.CheckMainDelta();
+}
+
+void CheckMergingWithLittleSpace(EngineHost& host, storage::EngineKind kind) {
+  EngineLimits(host, kind, /*was_full=*/false).CheckMergingWithLittleSpace(kind);
+}
+
+void CheckCostOfGets(EngineHost& host, storage::EngineKind kind, const std::string& object) {
+  storage::EngineOptions options = host.options();
+  options.bitcask.cache_bytes = options.lsm.cache_bytes = 32 << 20;
+  options.lsm.open_tables = 512;
+  const uint64_t reads_max = kind == storage::EngineKind::kLsm ? 0 : 1;
+  const std::shared_ptr<const ElementMap> elements = host.shadow().ElementsOf(object);
+  const absl::Status opened = host.Inspect(options, [&](const StorageEngine& engine) {
+    std::string value;
+    for (const auto& element : *elements) {
+      engine.Get(object, element.first, &value).IgnoreError();
+      const uint64_t before = host.disk().reads();
+      engine.Get(object, element.first, &value).IgnoreError();
+      if (host.disk().reads() - before > reads_max)
+        return host.Fail(kEngineLimitsName, "a repeated get reads the disk too often");
+    }
+  });
+  CHECK_MSG(opened.ok(), "the engines do not open: " + opened.ToString());
 }
 
 }  // namespace paxosstore::sim

@@ -4,6 +4,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_LIMITS_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_ENGINE_LIMITS_H_
 
+#include <string>
+
 #include "sim/store/oracles/probe/engine_host.h"
 
 namespace paxosstore::sim {
@@ -16,6 +18,15 @@ ORACLE_PROMISE(kEngineLimitsName, "an engine keeps its limits",
 // its last snapshot ended. No call other than a read has failed since its start, except for lack of
 // space.
 void CheckEngineLimits(EngineHost& host, storage::EngineKind kind, bool was_full);
+
+// Tells the engines for a while that the disk is nearly full. They must then free space without
+// further writes, but begin no merge that does not fit.
+// REQUIRES: the conditions of CheckEngineLimits hold, and the disk has not been full.
+void CheckMergingWithLittleSpace(EngineHost& host, storage::EngineKind kind);
+
+// Checks that a repeated get reads the disk at most once, and not at all in an LSM-tree with a
+// large cache. REQUIRES: `host` is stopped, and its data is flushed and undamaged.
+void CheckCostOfGets(EngineHost& host, storage::EngineKind kind, const std::string& object);
 
 }  // namespace paxosstore::sim
 

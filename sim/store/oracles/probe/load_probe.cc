@@ -51,6 +51,12 @@ class LoadProbe {
     Settle();
     quarantined_ = host_.Files("damaged-").size();
     for (int i = 0; i < kFaultRounds; ++i) RunFaultRound();
+    if (random_.Below(4) == 0) {
+      Settle();
+      host_.Stop(/*cuts_power=*/false);
+      CheckCostOfGets(host_, kind_, writer_.DrawObject());
+      host_.Start();
+    }
     // The READMEs promise nothing about damage in two files at once.
     for (int i = 0; i < kDamageRoundsMax; ++i) {
       if (!RunDamageRound()) break;
@@ -142,12 +148,16 @@ class LoadProbe {
     Settle();
     const DiskCounters& now = host_.disk().counters();
     if (host_.has_failed() || now.failed_calls > at_start_.failed_calls) return Restart();
-    CheckEngineLimits(host_, kind_, now.refused_writes > at_start_.refused_writes);
+    const bool was_full = now.refused_writes > at_start_.refused_writes;
+    CheckEngineLimits(host_, kind_, was_full);
     if (now.failed_reads + now.misreads == at_start_.failed_reads + at_start_.misreads &&
         host_.Files("damaged-").size() > quarantined_)
       host_.Fail(kEngineLimitsName, "an undamaged file is in quarantine");
     CheckScanSkipsRemovals(writer_.DrawObject());
-    if (!host_.is_short_of_room()) return;
+    if (!host_.is_short_of_room()) {
+      if (!was_full && random_.Below(6) == 0) CheckMergingWithLittleSpace(host_, kind_);
+      return;
+    }
     CheckDeletionFreesSpace(writer_.DrawObject());
     host_.SetShortOfRoom(false);
   }
