@@ -139,6 +139,12 @@ void EngineHost::RunEvents(uint64_t count) {
   while (count > 0 && queue_.RunOneBefore(deadline)) --count;
 }
 
+void EngineHost::RunFor(Duration time) {
+  const Instant deadline = queue_.now() + time;
+  for (uint64_t events = 0; queue_.RunOneBefore(deadline); ++events)
+    CHECK_LT(events, kEventsUntilIdleMax);
+}
+
 void EngineHost::RunUntilIdle() {
   for (uint64_t events = 0; queue_.RunOne(); ++events)
     CHECK_MSG(events < kEventsUntilIdleMax, "the engines do not finish their background work");

@@ -35,6 +35,7 @@ class EngineHost {
   void Start();
   void Stop(bool cuts_power);
   void RunEvents(uint64_t count);
+  void RunFor(Duration time);
   // Runs the background work to its end, and checks that no callback is missing.
   // REQUIRES: the disk is not full.
   void RunUntilIdle();

@@ -64,6 +64,29 @@ class LoadProbe {
     DropAll();
   }
 
+  // Checks that an engine does no needless work while it is far below all of its limits.
+  // REQUIRES: the disk is empty, and the options are the defaults.
+  void RunLightLoad() {
+    story_ += " and default options";
+    host_.Start();
+    Settle();
+    // An LSM-tree syncs two tables, their names and two manifests. It syncs the manifests again if
+    // it drops a table.
+    const uint64_t syncs_max = kind_ == storage::EngineKind::kLsm ? 7 : 1;
+    for (uint32_t flushes = 2; flushes < host_.options().lsm.level0_tables; ++flushes) {
+      const DiskCounters before = host_.disk().counters();
+      for (int i = 0; i < 10; ++i) {
+        writer_.Write();
+        host_.RunFor(Milliseconds(1));
+      }
+      if (host_.disk().counters().writes > before.writes)
+        host_.Fail(kEngineLimitsName, "the engine writes before a flush is due");
+      host_.Settle();
+      if (host_.disk().counters().syncs - before.syncs > syncs_max || loaded().stats().merges > 0)
+        host_.Fail(kEngineLimitsName, "a small flush causes needless syncs or merges");
+    }
+  }
+
  private:
   StorageEngine& loaded() { return host_.unchecked().engine(kind_); }
 
@@ -88,7 +111,8 @@ class LoadProbe {
     if (cuts_power) ReadAll();
   }
 
-  // An engine releases what snapshots have held only at its next batch.
+  // Finishes all background work. This takes an empty batch, because an engine releases the data of
+  // ended snapshots only at its next batch.
   void Settle() {
     host_.RunUntilIdle();
     const std::string& object = writer_.DrawObject();
@@ -99,7 +123,7 @@ class LoadProbe {
     host_.Settle();
   }
 
-  // Returns the call that will fail, if the fault is of that kind.
+  // Injects a random fault, or none. If the fault is the failure of one call, returns that call.
   std::optional<IoCall> ArmFault() {
     const uint64_t choice = random_.Below(10);
     if (choice < 5) {
@@ -137,10 +161,11 @@ class LoadProbe {
     host_.ClearFaults();
     if (random_.Below(4) == 0) return Restart();
     host_.RunUntilIdle();
-    // No engine waits for the sync of a name in quarantine.
+    // An engine may ignore the failure of the sync that follows a move into quarantine.
     if (has_failed_sync && !host_.has_failed() && host_.Files("damaged-").empty())
       host_.Fail(kEngineReportsName, "an engine ignores a failed sync of the directory");
-    // Only an LSM-tree has no timer for its flushes. It counts some bytes of a memtable repeatedly.
+    // An LSM-tree flushes by size, not by a timer. Its count of unflushed bytes may be several
+    // times the size of the memtable.
     const bool is_lsm = kind_ == storage::EngineKind::kLsm;
     if (!host_.has_failed() &&
         loaded().stats().unflushed_bytes > (is_lsm ? 4 * host_.options().lsm.memtable_bytes : 0))
@@ -277,8 +302,8 @@ class LoadProbe {
       host_.disk().Uninstall(damage.file);
   }
 
-  // Unlike ProbeEngineSpace, this check has no restart that would clean up. No damaged table
-  // survives the drop.
+  // Drops all objects, and checks that their space is freed without a restart. The drops also
+  // remove any damaged table, as CheckEngineLimits requires.
   void DropAll() {
     Load();
     Settle();
@@ -319,6 +344,7 @@ class LoadProbe {
 void ProbeEnginesUnderLoad(const SimDirectory::Names& files, const storage::EngineOptions& options,
                            const EngineShadow& shadow, const ShadowContext& context,
                            uint64_t seed) {
+  if (seed % 4 == 0) LoadProbe({}, {}, {}, context, seed).RunLightLoad();
   uint64_t bytes = 0;
   for (const auto& [name, file] : files) bytes += IsEngineFile(name) ? file->platter_size() : 0;
   if (bytes > kInheritedBytesMax) return LoadProbe({}, options, {}, context, seed).Run();

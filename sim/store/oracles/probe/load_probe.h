@@ -4,6 +4,9 @@
 // In a run, an engine gets few batches between two faults, the other replicas repair whatever it
 // loses, and any damage excuses it from then on. The probe knows each fault exactly, so it allows
 // only the losses that the engine's README names for that fault.
+//
+// The small settings of a run make an engine flush and merge all the time, which hides needless
+// work. So some probes also put a light load on an engine with the default settings.
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_PROBE_LOAD_PROBE_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_PROBE_LOAD_PROBE_H_
 
