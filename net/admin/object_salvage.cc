@@ -16,6 +16,7 @@
 #include "core/model/key_table.h"
 #include "core/model/lists/list_span.h"
 #include "core/model/rebuild.h"
+#include "core/paxoslog/request_window.h"
 #include "core/replica/requests/writer.h"
 #include "storage/damaged_object.h"
 
@@ -52,13 +53,54 @@ EntryId OldestEntryOfImport(std::string_view progress) {
   return EntryId(of_finished_passes != 0 ? of_finished_passes : in.Varint());
 }
 
-// Lays all engines and log entries over each other, from the oldest to the newest. Returns
+// What the copies have of one entry of an object.
+struct Remains {
+  ValuePtr value;                                                    // the chosen value, or null
+  std::vector<std::pair<const StorageEngine*, std::string>> stored;  // engines, and names in them
+  AcceptorState vote = {};  // the highest vote whose value may or may not have been chosen
+};
+
+uint64_t LastCollectionOf(const ValuePtr& value) {
+  if (value == nullptr) return 0;
+  return model::DecodeObjectState(value->payload).value_or(model::ObjectState()).last_collection;
+}
+
+// Adds the pending vote of an old copy, which may be all that is left of an acknowledged write.
+// Each later value names the newest chosen proposal of the vote's proposer. That tells whether the
+// vote was chosen, unless the proposer has written again in between.
+absl::Status AddOldVote(const LogState& state, std::map<EntryId, Remains>* by_entry) {
+  const ValuePtr& value = state.pending.value;
+  const EntryId entry = state.chosen.Next();
+  const auto later = std::find_if(by_entry->lower_bound(entry), by_entry->end(),
+                                  [](const auto& one) { return one.second.value != nullptr; });
+  if (value == nullptr || later == by_entry->end() || later->first == entry)
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const RequestWindow window, RequestWindow::Decode(later->second.value->window));
+  const ProposalId* const newest = window.FindProposer(value->id.proposer);
+  if (newest == nullptr || *newest < value->id) return absl::OkStatus();
+  Remains& remains = (*by_entry)[entry];
+  if (*newest == value->id) {
+    remains.value = value;
+  } else if (LastCollectionOf(value) == LastCollectionOf(state.chosen_value)) {
+    // If the vote had created a collection and lost, another key would have that id.
+    if (state.pending.accepted > remains.vote.accepted) remains.vote = state.pending;
+  }
+  return absl::OkStatus();
+}
+
+// Applies the changes of `value` except for its deletions, because it may not have been chosen.
+absl::Status ApplyPuts(const Value& value, ElementOverlay* elements) {
+  ElementOverlay written;
+  RETURN_IF_ERROR(ApplyEffects(value, &written));
+  for (const auto& [name, content] : written.changes()) {
+    if (content.has_value()) elements->Put(name, *content);
+  }
+  return absl::OkStatus();
+}
+
+// Lays all engines, log entries and votes over each other, from the oldest to the newest. Returns
 // whether the log entry of the newest layer has survived.
 absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* object) {
-  struct Remains {
-    ValuePtr value;
-    std::vector<std::pair<const StorageEngine*, std::string>> stored;  // engines, and names in them
-  };
   const std::string& name = object->name;
   std::map<EntryId, Remains> by_entry = {{object->entry, {object->value, {}}}};
   for (const auto& copy : copies) {
@@ -75,10 +117,14 @@ absl::StatusOr<bool> MergeRemains(const CopiesOfShard& copies, NewestObject* obj
       if (value == nullptr) value = copy->entries().LoadEntry(name, entry).value_or(nullptr);
     }
   }
+  for (const auto& copy : copies)
+    RETURN_IF_ERROR(AddOldVote(copy->entries().Load(name).value_or(LogState()), &by_entry));
   for (const auto& [entry, remains] : by_entry) {
     if (remains.value != nullptr) {
       RETURN_IF_ERROR(ApplyEffects(*remains.value, &object->elements));
       object->value = remains.value;
+    } else if (remains.vote.value != nullptr) {
+      RETURN_IF_ERROR(ApplyPuts(*remains.vote.value, &object->elements));
     }
     for (const auto& [engine, stored_as] : remains.stored) {
       RETURN_IF_ERROR(CopyReadable(*engine, stored_as, &object->elements));

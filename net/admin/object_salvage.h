@@ -1,9 +1,9 @@
 // Makes a consistent object from what is left of one of which no copy is complete.
 //
-// Each element gets its newest value in any engine, unfinished import or log entry. Each key is
-// then created again by ordinary commands, so its length and its indexes agree with its elements.
-// The writes of missing entries are lost: an element may have an older value, or be back after a
-// deletion.
+// Each element gets its newest value in any engine, unfinished import, log entry or vote. Each key
+// is then created again by ordinary commands, so its length and its indexes agree with its
+// elements. The writes of missing entries are lost: an element may have an older value, or be back
+// after a deletion.
 #ifndef PAXOSSTORE_NET_ADMIN_OBJECT_SALVAGE_H_
 #define PAXOSSTORE_NET_ADMIN_OBJECT_SALVAGE_H_
 

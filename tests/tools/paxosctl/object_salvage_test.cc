@@ -6,6 +6,7 @@
 #include "absl/strings/str_split.h"
 #include "core/elements/double_buffered_engine.h"
 #include "core/model/key_table.h"
+#include "core/paxoslog/request_window.h"
 #include "net/admin/newest_objects.h"
 #include "net/system/real_system.h"
 #include "tests/core/model/run_command.h"
@@ -36,6 +37,7 @@ class SalvageTest : public FolderTest, public testing::WithParamInterface<std::s
     auto value = std::make_shared<Value>(*storage::MakeValue(9, Encode(state_.head)));
     value->elements = Value::Elements::kChanged;
     value->effects = Encode(effects);
+    value->window = window_.Encode();
     RealShard shard(folder_);
     shard.Choose(GetParam(), 9, value);
     shard.WriteElements(GetParam(), applied, stored);
@@ -46,6 +48,8 @@ class SalvageTest : public FolderTest, public testing::WithParamInterface<std::s
   std::string Salvage(absl::FunctionRef<void()> after_opening = [] {}) {
     CopiesOfShard copies;
     copies.push_back(*ReplicaCopy::Open(net::RealSystem().files(), folder_, NodeId(1)));
+    if (!old_folder_.empty())
+      copies.push_back(*ReplicaCopy::Open(net::RealSystem().files(), old_folder_, NodeId(2)));
     after_opening();
     std::string losses;
     state_ = {};
@@ -74,8 +78,51 @@ class SalvageTest : public FolderTest, public testing::WithParamInterface<std::s
     return found;
   }
 
+  // Salvages a hash from entry 9 and an old copy, which has accepted proposal 4 with the changes
+  // of `write`. According to entry 9, that proposer's last chosen proposal is `last_chosen`.
+  std::string SalvageWithOldVote(const std::string& write, uint64_t last_chosen) {
+    const auto propose = [this](uint64_t number, const std::string& lines) {
+      Do(lines);
+      auto value = std::make_shared<Value>(*storage::MakeValue(number, Encode(state_.head)));
+      value->elements = Value::Elements::kAll;
+      value->effects = Encode(state_.elements.Batch());
+      return value;
+    };
+    const ValuePtr chosen = propose(3, "HSET h a 1"), accepted = propose(4, write);
+    window_.RememberProposal(storage::MakeValue(last_chosen, "")->id);
+    Store({}, 1);
+    old_folder_ = folder_ + "/old";
+    std::filesystem::create_directories(old_folder_);
+    {
+      RealShard shard(old_folder_);
+      shard.Choose(GetParam(), 3, chosen);
+      shard.Vote(GetParam(), storage::kBallot, accepted, 4);
+    }
+    Salvage();
+    return InWords(state_);
+  }
+
   model::WholeState state_;
+  RequestWindow window_;    // the window of entry 9
+  std::string old_folder_;  // the directory of a second copy, if there is one
 };
+
+TEST_P(SalvageTest, AnOldVoteThatWasChosenIsApplied) {
+  EXPECT_EQ(SalvageWithOldVote("HSET h b 2; HDEL h a", 4), R"(h = {b: "2"})");
+}
+
+TEST_P(SalvageTest, AnOldVoteThatWasNotChosenIsIgnored) {
+  EXPECT_EQ(SalvageWithOldVote("HSET h b 2; HDEL h a", 3), R"(h = {a: "1"})");
+}
+
+TEST_P(SalvageTest, AnOldVoteWithAnUnknownOutcomeDeletesNothing) {
+  EXPECT_EQ(SalvageWithOldVote("HSET h b 2; HDEL h a", 8), R"(h = {a: "1", b: "2"})");
+}
+
+TEST_P(SalvageTest, AnOldVoteWithAnUnknownOutcomeCreatesNoCollection) {
+  SalvageWithOldVote("DEL h; HSET h b 2", 8);
+  EXPECT_TRUE(state_.head.keys.empty());
+}
 
 TEST_P(SalvageTest, EachTypeIsConsistentWithWhatAnImportHasLeft) {
   Do("HSET h a 1 lost 2; PEXPIREAT h 5000; RPUSH l a lost c; SADD s a lost; ZADD z 1 lost 2 a 3 b; "

@@ -37,9 +37,9 @@ void RealShard::Choose(const std::string& object, uint64_t entry, ValuePtr value
   });
 }
 
-void RealShard::Vote(const std::string& object, Ballot ballot, ValuePtr value) {
+void RealShard::Vote(const std::string& object, Ballot ballot, ValuePtr value, uint64_t entry) {
   Await([&](Done durable) {
-    stores_.entries->Write(storage::Accept(object, 1, ballot, value), std::move(durable));
+    stores_.entries->Write(storage::Accept(object, entry, ballot, value), std::move(durable));
   });
 }
 

@@ -22,8 +22,8 @@ class RealShard {
 
   // The entry is accepted and then chosen, durably, with a value that fills a tenth of a segment.
   void Write(const std::string& object, uint64_t entry);
-  // Entry 1 is accepted, durably, and not known to be chosen.
-  void Vote(const std::string& object, Ballot ballot, ValuePtr value);
+  // Records durably that `value` is accepted for `entry`, but not that it is chosen.
+  void Vote(const std::string& object, Ballot ballot, ValuePtr value, uint64_t entry = 1);
   // Durably. REQUIRES: the entry before it is chosen.
   void Promise(const std::string& object, uint64_t entry);
   // The object has so many elements, durably.

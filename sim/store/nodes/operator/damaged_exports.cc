@@ -210,8 +210,9 @@ class ExportTrial {
         const bool is_found = absl::StrContains(outcome_.output, element.value);
         const bool is_live = element.removed == kRounds;
         const int changed = is_live ? element.added : element.removed;
-        // The old directories may hold their last write only as a vote, which a salvage ignores.
-        const bool is_recorded = (sources.has_old && changed < kRounds / 2 - 1) ||
+        // The old directories may hold their last write as a vote, which may not delete anything.
+        const int old_rounds = is_live ? kRounds / 2 : kRounds / 2 - 1;
+        const bool is_recorded = (sources.has_old && changed < old_rounds) ||
                                  (changed == kRounds - 1 && !sources.has_damaged_tail);
         // A damaged engine may have lost a deletion, but a list knows where it ends.
         const bool has_survived = is_exact ||
