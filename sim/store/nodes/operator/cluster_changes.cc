@@ -10,11 +10,14 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "core/replica/shard.h"
 #include "sim/store/nodes/node_replicas.h"
+#include "sim/store/nodes/operator/data_folders.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/machine_setup.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/restarts.h"
+#include "sim/store/nodes/operator/scrapes.h"
 #include "sim/store/nodes/operator/slot_holders.h"
 
 namespace paxosstore::sim {
@@ -119,6 +122,10 @@ void IsolateReceiver(OperatorDesk& desk, NodeId node,
     cluster.judge().Fail(kCommandsDoWhatTheySayName,
                          "a change has not awaited the state transfer of node " + ToString(node));
   }
+  // A replica uses a configuration only once it is durable.
+  if (is_transferring() &&
+      cluster.replicas().replica(node, ShardId()).shard()->configuration().id == id)
+    ExportUnfinishedFolder(desk, node);
   set_blocked(false);
 }
 
@@ -159,6 +166,7 @@ void RunWithDeadReceiver(OperatorDesk& desk, const ClusterChange& change) {
                                                          ToString(node) +
                                                          " died before its state transfer");
   }
+  RequireFailureInMetrics(desk, DrawMember(desk), node);
   EnableNode(desk, node, std::move(command));
 }
 

@@ -5,11 +5,14 @@
 #include <set>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
+#include "core/base/crc32c.h"
 #include "sim/store/nodes/operator/application.h"
 #include "sim/store/nodes/operator/data_folders.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
@@ -18,6 +21,31 @@
 namespace paxosstore::sim {
 namespace {
 
+Tally& TallyOfExports(NodeCluster& cluster) {
+  return cluster.tally(kCopiesAreCompleteName + std::string(": exports"));
+}
+
+// Returns the log segments among `files` that contain `text`, each with its last offset.
+std::map<std::string, size_t> FindInLogs(const FileTree& files, const std::string& text) {
+  std::map<std::string, size_t> places;
+  for (const auto& [path, contents] : files) {
+    if (absl::StrContains(path, "/log-") && absl::StrContains(contents, text))
+      places[path] = contents.rfind(text);
+  }
+  return places;
+}
+
+// Gives the contents of a file OWNER another bootstrap id. Returns false if it has no final one.
+bool ChangeBootstrapId(std::string* owner) {
+  const size_t line = owner->find("\nfounding ");
+  if (line == std::string::npos) return false;
+  char& digit = (*owner)[owner->find(' ', line) + 1];
+  digit = digit == '1' ? '2' : '1';
+  owner->resize(owner->rfind("checksum "));
+  absl::StrAppendFormat(owner, "checksum %08x\n", Crc32c(*owner));
+  return true;
+}
+
 class ExportTrial {
  public:
   ExportTrial(OperatorDesk& desk, SlotHolders::Groups groups)
@@ -25,6 +53,9 @@ class ExportTrial {
 
   // Returns false if the outcome of a write is not known.
   bool Write(StoreClient& client) {
+    if (client.Do({"SET", kString, kStringValue}).value_or(model::Reply::Null()) !=
+        model::Reply::Ok())
+      return false;
     for (int round = 0; round < kRounds; ++round) {
       if (round == kRounds / 2) old_ = CopyFolders();
       // The engines get time to store the elements, after which the log does not keep them.
@@ -68,32 +99,66 @@ class ExportTrial {
     Export(folders, allows_minority, "the directories of some nodes");
     Require((outcome_.code != 2) == (allows_minority ? has_all_slots : has_majority),
             "has a wrong exit code");
-    if (has_majority) JudgeElements({});
+    if (has_majority) return JudgeElements({});
+    // Even a minority must yield the last writes for which it has voted.
+    for (const Element& element : std::span(elements_).last(std::size(kObjects))) {
+      const bool is_logged = std::ranges::any_of(
+          nodes, [&](NodeId node) { return !FindInLogs(new_.at(node), element.value).empty(); });
+      Require(outcome_.code == 2 || !is_logged || absl::StrContains(outcome_.output, element.value),
+              "lacks " + element.value);
+    }
   }
 
-  // Exports all directories and a further one, which cannot belong with them.
-  void ExportWithWrongFolder() {
-    Folders folders = AllOf(new_);
-    FileTree wrong = folders.front();
-    const std::vector<std::pair<std::string, std::string>> edits = {{"cluster '", "cluster 'other"},
-                                                                    {", shards ", " 99, shards "},
-                                                                    {"shards ", "shards 1"},
-                                                                    {"format ", "format 9"}};
-    const uint64_t way = random_.Below(edits.size() + 3);
-    const bool is_anonymous = way == edits.size();
-    if (way < edits.size()) {
-      wrong["IDENTITY"] = absl::StrReplaceAll(wrong["IDENTITY"], std::vector{edits[way]});
-    } else if (is_anonymous) {
-      wrong.erase("IDENTITY");
-    } else {
-      wrong = way == edits.size() + 1 ? FileTree() : FileTree{{"notes", ""}};
+  // Exports a directory together with each kind of directory that cannot belong with it.
+  void ExportWithWrongFolders() {
+    const FileTree& right = new_.at(DrawMember(desk_));
+    const auto refuse = [&](FileTree wrong, const std::string& flaw) {
+      // Without zones, one node has all slots.
+      Folders folders = groups_.size() == 1 ? Folders{right} : AllOf(new_);
+      folders.push_back(std::move(wrong));
+      Export(folders, /*allows_minority=*/true, "directories of which one has " + flaw);
+      Require(outcome_.code == 2, "is not refused");
+    };
+    const std::pair<std::string, std::string> edits[] = {{"cluster '", "cluster 'other"},
+                                                         {", shards ", " 99, shards "},
+                                                         {"shards ", "shards 1"},
+                                                         {"format ", "format 9"}};
+    FileTree other = right;
+    absl::StrReplaceAll(std::vector{edits[random_.Below(std::size(edits))]}, &other["IDENTITY"]);
+    refuse(other, other["IDENTITY"]);
+    refuse(random_.Below(2) == 0 ? FileTree() : FileTree{{"notes", ""}}, "no data");
+    other = right;
+    const uint32_t shards = cluster_.world().shards;
+    if (ChangeBootstrapId(&other[absl::StrCat("shard-", random_.Below(shards), "/OWNER")]))
+      refuse(other, "another bootstrap id");
+    other = right;
+    other.erase("IDENTITY");
+    if (random_.Below(2) == 0) {
+      other[absl::StrCat("shard-", shards, "/notes")] = "";
+      return refuse(other, "no IDENTITY and a further shard");
     }
-    const std::string occasion = "directories of which one has " +
-                                 (wrong.contains("IDENTITY") ? wrong["IDENTITY"] : "no IDENTITY");
-    folders.push_back(std::move(wrong));
-    Export(folders, /*allows_minority=*/true, occasion);
-    Require(outcome_.code == (is_anonymous ? 1 : 2), "has a wrong exit code");
-    if (is_anonymous) JudgeElements({});
+    Folders folders = AllOf(new_);
+    folders.push_back(std::move(other));
+    Export(folders, /*allows_minority=*/true, "directories of which one has no IDENTITY");
+    Require(outcome_.code == 1, "has a wrong exit code");
+    JudgeElements({});
+  }
+
+  // Exports all directories, after damage to the only log entry of a string in each of them.
+  void ExportWithLostString() {
+    Folders folders;
+    bool may_be_at_tail = false;
+    for (const auto& [node, files] : new_) {
+      // Compaction may have moved the entry to the end of the log, where damage is not detected.
+      const auto places = FindInLogs(files, kStringValue);
+      may_be_at_tail |= places.empty() || places != FindInLogs(old_.at(node), kStringValue);
+      for (auto& file : folders.emplace_back(files))
+        absl::StrReplaceAll({{kStringValue, "<rotten:string>"}}, &file.second);
+    }
+    Export(folders, /*allows_minority=*/true, "directories with a damaged string",
+           /*recovers=*/random_.Below(2) == 0);
+    Require(outcome_.code == 1 || (outcome_.code == 0 && may_be_at_tail), "has a wrong exit code");
+    Require(!absl::StrContains(outcome_.output, "<rotten"), "has a damaged value");
   }
 
   // Exports all directories, after the same damage to each of them or to all but a majority.
@@ -113,7 +178,8 @@ class ExportTrial {
     Export(folders, /*allows_minority=*/true,
            absl::StrCat(hits_all ? "directories" : "one directory", " with damage at ",
                         victim.value, hits_log ? " in the log" : "",
-                        loses_engines ? ", without engines" : "", has_old ? ", and old ones" : ""));
+                        loses_engines ? ", without engines" : "", has_old ? ", and old ones" : ""),
+           /*recovers=*/random_.Below(5) == 0);
     Require(outcome_.code != 2, "fails");
     Require(!absl::StrContains(outcome_.output, "<rotten"), "has a damaged value");
     JudgeElements({.has_damaged_logs = hits_all && hits_log,
@@ -128,6 +194,8 @@ class ExportTrial {
   static constexpr int kRounds = 8;
   static constexpr size_t kHash = 0, kList = 1, kTag = 2;
   static constexpr const char* kObjects[] = {"op:export:hash", "op:export:list", "op:export:tag"};
+  // This key has the slot of the hash, so the writes of the hash follow it in the same logs.
+  static constexpr char kString[] = "op:export:string:7179", kStringValue[] = "<export:string>";
 
   struct Element {
     size_t object;
@@ -172,10 +240,14 @@ class ExportTrial {
     return folders;
   }
 
-  // Runs `export` on `folders` in a random order.
-  void Export(Folders& folders, bool allows_minority, std::string occasion) {
+  // Runs `export` on `folders` in a random order. If `recovers` is true, runs `recover` on them
+  // instead, and takes the keys from an export of the new cluster.
+  void Export(Folders& folders, bool allows_minority, std::string occasion, bool recovers = false) {
     OperatorDesk::Invocation invocation{{"export"}};
     if (allows_minority) invocation.arguments.emplace_back("--allow-minority");
+    if (recovers)
+      invocation.arguments = {"recover", "--nodes",       "1",    "--cluster", "new",
+                              "--to",    WorkPath("new"), "--yes"};
     for (size_t i = 0; i < folders.size(); ++i) {
       std::swap(folders[i], folders[i + random_.Below(folders.size() - i)]);
       invocation.arguments.push_back(WorkPath(std::to_string(i)));
@@ -184,7 +256,14 @@ class ExportTrial {
     }
     outcome_ = desk_.Run(invocation);
     occasion_ = std::move(occasion);
-    cluster_.tally(kCopiesAreCompleteName + std::string(": exports")).Judged();
+    TallyOfExports(cluster_).Judged();
+    if (!recovers) return;
+    occasion_ = "what `recover` makes of " + occasion_;
+    std::erase_if(outcome_.files, [](const auto& file) { return !file.first.starts_with("new/"); });
+    OperatorDesk::Outcome exported =
+        desk_.Run({{"export", WorkPath("new/node-1")}, std::move(outcome_.files)});
+    outcome_.errors += std::exchange(outcome_.output, std::move(exported.output));
+    Require(exported.code == 0, "ends with " + Describe(exported));
   }
 
   void Require(bool holds, const std::string& otherwise) {
@@ -252,14 +331,18 @@ void ExportDamagedFolders(OperatorDesk& desk) {
   const auto is_damaged = [&](NodeId node) {
     return cluster.computer(node).disk_model().damaged();
   };
-  if (members.size() > 6 || std::ranges::any_of(members, is_damaged)) return;
+  Tally& tally = TallyOfExports(cluster);
+  if (members.size() > 6) return tally.Exempt("the cluster has too many directories");
+  if (std::ranges::any_of(members, is_damaged)) return tally.Exempt("a disk has unknown damage");
   const std::optional<SlotHolders> holders = AskSettledSlotHolders(desk);
-  if (!holders.has_value()) return;
+  if (!holders.has_value()) return tally.Exempt("a change of the members is unfinished");
   ExportTrial trial(desk, holders->GroupsOfFirstShard());
   WithClientOptions(desk, [&](System& system, const StoreClientOptions& options) {
-    if (StoreClient client(system, options); !trial.Write(client)) return;
+    if (StoreClient client(system, options); !trial.Write(client))
+      return tally.Exempt("the outcome of a write is unknown");
     for (int exports = 0; exports < 2; ++exports) trial.ExportSubset();
-    trial.ExportWithWrongFolder();
+    trial.ExportWithWrongFolders();
+    trial.ExportWithLostString();
     for (int exports = 0; exports < 5; ++exports) trial.ExportDamaged();
   });
 }

@@ -1,5 +1,4 @@
-// Runs `export` on directories that are too few, stale, foreign or damaged. `recover` reads them
-// with the same code.
+// Runs `export` and `recover` on directories that are too few, stale, foreign or damaged.
 #ifndef PAXOSSTORE_SIM_STORE_NODES_OPERATOR_DAMAGED_EXPORTS_H_
 #define PAXOSSTORE_SIM_STORE_NODES_OPERATOR_DAMAGED_EXPORTS_H_
 

@@ -8,10 +8,13 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "absl/strings/str_split.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/key_batch.h"
 #include "sim/store/nodes/operator/key_space.h"
 #include "sim/store/nodes/operator/machine_setup.h"
+#include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 #include "sim/store/nodes/operator/slot_holders.h"
 
@@ -136,6 +139,49 @@ FileTree RecoveredFolder(NodeCluster& cluster, NodeId node, const FileTree& comp
   return FilesBelow(interrupted, folder);
 }
 
+// REQUIRES: the node's process has ended.
+void DeleteShards(NodeCluster& cluster, NodeId node) {
+  cluster.replicas().BeforeReplacing(node, {});
+  for (uint32_t shard = 0; shard < cluster.world().shards; ++shard)
+    cluster.computer(node).RemoveTree(kDataDirectory + ("/shard-" + std::to_string(shard)));
+}
+
+// Deletes the shards of `emptied`, and kills `second` as soon as `emptied` votes again. Of three
+// members, two then vote for all slots, but not for any objects that are still recovering.
+void InterruptRecovery(OperatorDesk& desk, NodeId emptied, NodeId second) {
+  NodeCluster& cluster = desk.cluster();
+  desk.Act([&] { cluster.KillProcess(emptied); });
+  DeleteShards(cluster, emptied);
+  StartNode(desk, emptied);
+  const auto knows_losses = [&](ShardId shard) {
+    const ObservedReplica& replica = cluster.replicas().replica(emptied, shard);
+    return replica.shard() != nullptr && replica.generations().knows_all;
+  };
+  desk.WaitUntil([&] { return std::ranges::all_of(cluster.replicas().shards(), knows_losses); },
+                 Seconds(5));
+  desk.Act([&] { cluster.KillProcess(second); });
+  // INFO names the objects once anti-entropy has passed them.
+  desk.Sleep(Seconds(1));
+  Insist(desk, "see that the unrestored objects are not served", [&] {
+    const std::vector<std::string> names =
+        absl::StrSplit(AskFields(desk, emptied, {"INFO"})["recovering"], ' ');
+    // Internal objects and escaped names are skipped.
+    const auto lost = std::ranges::find_if(names, [](const auto& name) {
+      return !name.empty() && name.find_first_of("{\\") == name.npos;
+    });
+    if (lost == names.end()) return absl::OkStatus();
+    const OperatorDesk::Outcome health = RunHealth(desk);
+    if (health.code != 2 || health.output.find("not served") == std::string::npos)
+      return absl::UnknownError("`health` ends with " + Describe(health));
+    const std::vector<model::Reply> dump =
+        Ask(desk, cluster.status().AddressOf(emptied), {{"CLUSTER", "DUMP", *lost, "0"}},
+            cluster.world().shard->request_timeout * 2);
+    return dump.empty() || dump[0].kind == model::Reply::Kind::kError
+               ? absl::OkStatus()
+               : absl::UnknownError("CLUSTER DUMP returns " + *lost);
+  });
+}
+
 }  // namespace
 
 bool IsFileOfEngine(const FileTree::value_type& file) {
@@ -191,6 +237,14 @@ void ExportFolders(OperatorDesk& desk) {
     JudgeExport(cluster, outcome, keys, is_healthy);
 }
 
+void ExportUnfinishedFolder(OperatorDesk& desk, NodeId node) {
+  NodeCluster& cluster = desk.cluster();
+  cluster.tally(kCopiesAreCompleteName + std::string(": exports")).Judged();
+  if (desk.Run(WithFolders(cluster, {"export", "--allow-minority"}, {node})).code != 0) return;
+  cluster.judge().Fail(kCopiesAreCompleteName, "`export` exits with 0, but node " + ToString(node) +
+                                                   " had not finished its state transfer");
+}
+
 void RecoverLostKeys(OperatorDesk& desk) {
   NodeCluster& cluster = desk.cluster();
   const std::vector<NodeId> members = RotatedMembers(desk);
@@ -202,15 +256,14 @@ void RecoverLostKeys(OperatorDesk& desk) {
   keys.Verify(desk, kCommandsDoWhatTheySayName, "before the loss of two disks", survivor);
   const PlannedOperation planned(cluster);
   cluster.status().Disturb();
+  if (desk.Draw("operator's order of losses").Below(3) != 0)
+    InterruptRecovery(desk, members[1], members[2]);
   StopNode(desk, survivor);
   desk.Act([&] {
     for (const NodeId node : members) cluster.KillProcess(node);
   });
   for (const NodeId node : members) {
-    if (node == survivor) continue;
-    cluster.replicas().BeforeReplacing(node, {});
-    for (uint32_t shard = 0; shard < cluster.world().shards; ++shard)
-      cluster.computer(node).RemoveTree(kDataDirectory + ("/shard-" + std::to_string(shard)));
+    if (node != survivor) DeleteShards(cluster, node);
   }
   for (const NodeId node : members) StartNode(desk, node);
   Insist(desk, "see the loss of two disks in `health`", [&] {

@@ -14,11 +14,15 @@ bool IsFileOfEngine(const FileTree::value_type& file);
 void InspectFolder(OperatorDesk& desk, NodeId node);
 // Runs `export` on snapshots of the directories of a majority, of which one may be stale.
 void ExportFolders(OperatorDesk& desk);
+// Runs `export` on a snapshot of the node's directory, which must not be reported as complete.
+// REQUIRES: the node has not finished its state transfer.
+void ExportUnfinishedFolder(OperatorDesk& desk, NodeId node);
 
 // The next two lose data. REQUIRES: the faults and the clients have ended, and the cluster is
 // healthy.
 //
-// Deletes the shards of two of three nodes, and continues with `recover-keys`.
+// Deletes the shards of two of three nodes, and continues with `recover-keys`. The second
+// node often fails while the first one is still restoring its data.
 void RecoverLostKeys(OperatorDesk& desk);
 // Ends all nodes, and starts a new cluster that `recover` makes from some of their directories.
 // If these are a majority, runs `export` on them too.

@@ -9,7 +9,9 @@
 #include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
+#include "core/replica/context/shard_options.h"
 #include "sim/store/nodes/operator/application.h"
 #include "sim/store/nodes/operator/cluster_changes.h"
 #include "sim/store/nodes/operator/machine_setup.h"
@@ -50,9 +52,16 @@ class ReportAudit {
     if (members_.size() < 3) return;
     for (int plans = 0; plans < 3; ++plans) PlanRandomMove();
     PlanRemoval();
+    SendInvalidSteps();
     const PlannedOperation planned(cluster_);
     cluster_.status().Disturb();
-    random_.Below(5) == 0 ? CutLink() : StopMembers();
+    if (const uint64_t trouble = random_.Below(6); trouble == 0) {
+      CutLink();
+    } else if (trouble == 1) {
+      StallDisk();
+    } else {
+      StopMembers();
+    }
     InsistOnHealth(desk_);
   }
 
@@ -100,6 +109,8 @@ class ReportAudit {
     Await([&] { return FindFlawInSlotMap(desk_, asked, holders_, down_); });
     Await([&] { return FindFlawInHealth(unserved); });
     Await([&] { return FindFlawInStatus(); });
+    Await([&] { return FindFlawInSpareReplicas(asked); });
+    if (!down_.empty()) Await([&] { return FindFlawWithSwappedHosts(asked, *down_.begin()); });
     if (cluster_.world().old_data_format == 0) Await([&] { return FindFlawInStopCheck(asked); });
     if (members_.size() < 3) return;
     if (unserved > 0 && random_.Below(3) == 0) {
@@ -133,6 +144,34 @@ class ReportAudit {
     return is_right ? "" : "`health` ends with " + Describe(health);
   }
 
+  // A dead node must be reported as down even if the configuration file gives it the address of a
+  // live one.
+  std::string FindFlawWithSwappedHosts(NodeId live, NodeId dead) {
+    FileTree files = ToolFilesOf(cluster_, live).files;
+    const std::string one = '"' + cluster_.HostOf(live) + '"',
+                      other = '"' + cluster_.HostOf(dead) + '"';
+    absl::StrReplaceAll({{one, other}, {other, one}}, &files[kConfigFile]);
+    const OperatorDesk::Outcome health = desk_.Run({{"health", WorkPath(kConfigFile)}, files});
+    const std::string row = RowsOfNodes(health.output)[dead];
+    const bool is_right = health.code != 0 && (row.empty() || absl::StrContains(row, "down:"));
+    return is_right ? "" : "`health` with two swapped hosts ends with " + Describe(health);
+  }
+
+  std::string FindFlawInSpareReplicas(NodeId asked) {
+    int64_t spare = INT64_MAX;
+    for (const auto& [nodes, slots] : groups_) {
+      const int64_t tolerated = (std::ssize(nodes) - 1) / 2;
+      spare = std::min(spare, tolerated - static_cast<int64_t>(CountAmong(nodes, down_)));
+    }
+    const std::string line = absl::StrCat("paxosstore_spare_replicas ", spare, "\n");
+    if (!absl::StrContains(GetPage(asked, "/metrics"), line))
+      return "/metrics of node " + ToString(asked) + " lacks " + line;
+    const std::string page = GetPage(asked, "/readyz");
+    const bool is_right = spare >= 0 ? !down_.empty() || page.starts_with("HTTP/1.1 200")
+                                     : page.starts_with("HTTP/1.1 503");
+    return is_right ? "" : "/readyz of node " + ToString(asked) + " answers " + page;
+  }
+
   // A node that refuses paxosctl must not be reported as down.
   std::string FindFlawInRefusal() {
     const OperatorDesk::Outcome health =
@@ -160,12 +199,12 @@ class ReportAudit {
     return is_right ? "" : "`cluster status` ends with " + Describe(status);
   }
 
-  std::string AskStopCheck(NodeId asked) {
-    return HttpGet(desk_, {cluster_.status().AddressOf(asked).address, kMetricsPort}, "/stopz");
+  std::string GetPage(NodeId asked, const std::string& path) {
+    return HttpGet(desk_, {cluster_.status().AddressOf(asked).address, kMetricsPort}, path);
   }
 
   std::string FindFlawInStopCheck(NodeId asked) {
-    const std::string page = AskStopCheck(asked);
+    const std::string page = GetPage(asked, "/stopz");
     bool is_right = page.starts_with(down_.empty() ? "HTTP/1.1 200" : "HTTP/1.1 503");
     for (const NodeId node : members_)
       is_right &=
@@ -205,12 +244,63 @@ class ReportAudit {
     AwaitCode(2, "add", {kMalformed[random_.Below(std::size(kMalformed))], "--dry-run"});
   }
 
+  // Sends steps of `paxosctl cluster` that are well-formed, but do not fit this cluster. A node
+  // must refuse them, and ask for a retry only if their configuration is not its own.
+  void SendInvalidSteps() {
+    const NodeId asked = DrawMember(desk_);
+    const auto refuse = [&](const char* code, const auto&... parts) {
+      const std::string line = absl::StrCat("CLUSTER ", parts...);
+      const CommandWords step = absl::StrSplit(line, ' ');
+      Await([&] {
+        const auto replies = Ask(desk_, cluster_.status().AddressOf(asked), {step});
+        const bool is_right = !replies.empty() && replies[0].text.starts_with(code);
+        return is_right ? "" : line + " is answered with " + ToString(model::Reply::Array(replies));
+      });
+    };
+    refuse("ERR", random_.Below(2) == 0 ? "PREPARE " : "STEPBACK ", holders_.shards.size());
+    refuse("TRYAGAIN", "PREPARE 0");
+    const uint32_t id = holders_.shards[0].configuration;
+    refuse("TRYAGAIN", "CHANGE 0 ", id + 1, " add 1000000 ", std::string(253, '~'), " 1 65535 z 1");
+    refuse("ERR", "CHANGE 0 ", id + 1, " add 99 ", std::string(254, 'h'), " 1 1 z 1");
+    refuse("ERR", "CHANGE 0 ", id, " remove 99 0");
+    const std::vector<NodeId> nodes = holders_.HoldersOf(0);
+    if (nodes.size() == 3) refuse("ERR", "CHANGE 0 ", id, " release ", nodes[0].value(), " 0");
+    if (nodes.size() == 5) refuse("ERR", "CHANGE 0 ", id, " add 99 h 1 1 z 1 0");
+    if (groups_.size() > 1) refuse("ERR", "CHANGE 0 ", id, " add 99 h 1 1 z 1");
+    for (const NodeId removed : holders_.removed)
+      refuse("ERR", "CHANGE 0 ", id, " add ", removed.value(), " h 1 1 z 1 0");
+  }
+
+  // While INFO shows that the disk of a node has stalled, the node is neither healthy nor ready.
+  void StallDisk() {
+    const NodeId node = DrawMember(desk_);
+    const Duration noticed_after = cluster_.world().shard->request_timeout + Seconds(1);
+    const Instant end = cluster_.now() + noticed_after + Seconds(2);
+    desk_.Act([&] { cluster_.StallDisk(node, end - cluster_.now()); });
+    Ask(desk_, cluster_.status().AddressOf(node), {{"SET", "op:stall", "1"}}, Milliseconds(300));
+    desk_.Sleep(noticed_after);
+    const auto is_stalled = [&] {
+      return AskFields(desk_, node, {"INFO"})["shards_stalled"] > "0" && cluster_.now() < end;
+    };
+    const bool was_stalled = is_stalled();
+    const bool is_ready = GetPage(node, "/readyz").starts_with("HTTP/1.1 200");
+    const OperatorDesk::Outcome health = RunHealth(desk_);
+    const bool is_healthy = health.code == 0 || RowsOfNodes(health.output)[node].ends_with(" -");
+    if (was_stalled && is_stalled() && (is_ready || is_healthy)) {
+      cluster_.judge().Fail(
+          kReportsAreTrueName,
+          "the disk of node " + ToString(node) + " has stalled, but " +
+              (is_ready ? "it is ready" : "`health` ends with " + Describe(health)));
+    }
+    if (cluster_.now() < end) desk_.Sleep(end - cluster_.now());
+  }
+
   // Sends two overlapping requests for /stopz while `silent` is still connected.
   void AskBesideSilentNode(NodeId silent) {
     const NodeId asked = silent == *members_.begin() ? *members_.rbegin() : *members_.begin();
     int answers = 0;
     const auto ask = [&] {
-      const std::string page = AskStopCheck(asked);
+      const std::string page = GetPage(asked, "/stopz");
       if (!page.starts_with("HTTP/1.1 503"))
         cluster_.judge().Fail(kHealthIsTrueName, "beside a paused node, /stopz answers " + page);
       ++answers;

@@ -10,6 +10,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/node_requests.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
 
@@ -219,6 +220,21 @@ void AuditMetrics(OperatorDesk& desk) {
   const NodeId node = DrawMember(desk);
   Scrape first(desk, node);
   AwaitTrueMetrics(desk, node, [&] { return AuditOnce(desk, node, first); });
+}
+
+void RequireFailureInMetrics(OperatorDesk& desk, NodeId node, NodeId dead) {
+  AwaitTrueMetrics(desk, node, [&] {
+    Scrape page(desk, node);
+    const ObservedReplica& replica = desk.cluster().replicas().replica(node, ShardId());
+    if (!page.values.contains("spare_replicas") || replica.shard() == nullptr) return std::string();
+    const Configuration members = replica.generations().configuration;
+    if (members.Find(node) == nullptr) return std::string();
+    // Five replicas tolerate two failures. Three or four tolerate one, also during a handover.
+    for (const SlotGroup& group : members.AllGroups()) {
+      if (group.Has(dead)) page.Expect("spare_replicas", -3, group.nodes.size() == 5 ? 1 : 0);
+    }
+    return page.flaw;
+  });
 }
 
 void RequireOutageInMetrics(OperatorDesk& desk, NodeId node) {

@@ -13,6 +13,9 @@ void AuditMetrics(OperatorDesk& desk);
 // Waits until the metrics of `node` show that it has no majority, or until it does not answer.
 // REQUIRES: a majority of the replicas of one of the node's slots stays down.
 void RequireOutageInMetrics(OperatorDesk& desk, NodeId node);
+// Waits until the metrics of `node` do not count `dead` as a spare replica, or until it does not
+// answer. REQUIRES: `dead` stays down.
+void RequireFailureInMetrics(OperatorDesk& desk, NodeId node, NodeId dead);
 
 }  // namespace paxosstore::sim
 
