@@ -94,6 +94,8 @@ MAY_INCLUDE = {
     "sim/store/shards/guest": ("core", "storage", "sim", "net/node/settings"),
     # The judge of whole nodes knows their configuration format and RESP, and none of their code.
     "sim/store/nodes": (*_SIM, "net/node/config.pb.h", "net/node/settings"),
+    # The check of the settings calls their parser, and judges its result.
+    "sim/store/nodes/mistakes": (*_SIM, "net/node/config.h", "net/node/config.pb.h", "net/node/settings"),
     "sim/store/clients": (*_SIM, "net/resp", "net/tls/tls_stream.h"),
     "sim/store/nodes/operator": (*_SIM, "net/client", "net/resp", "net/tls/tls_stream.h"),
     "sim/store/run/subject": (*_SIM, "sim/lib/os", "sim/lib/campaign"),

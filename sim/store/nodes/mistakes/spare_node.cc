@@ -14,6 +14,7 @@
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "net/node/config.pb.h"
+#include "sim/store/nodes/mistakes/setting_ranges.h"
 #include "sim/store/nodes/mistakes/setups.h"
 #include "sim/store/nodes/mistakes/strangers.h"
 #include "sim/store/nodes/no_secrets.h"
@@ -108,6 +109,12 @@ class SpareNode {
     check(between[random_.Below(2) == 0 ? 1 : 3], true);
     if (!is_text) check(absl::StrCat(std::stoull(between[3]) + 1), false);
     if (between[1] != "0") check("0", false);
+  }
+
+  void CheckAllSettings() {
+    const std::string flaw = FindMisreadSetting(desk_.system(), random_);
+    cluster_.tally(kSetupsAreCheckedName).Judged();
+    if (!flaw.empty()) cluster_.judge().Fail(kSetupsAreCheckedName, flaw);
   }
 
   // Sets a node up with what --settings and --new-secret produce.
@@ -279,6 +286,7 @@ void TrySpareNode(OperatorDesk& desk) {
   SpareNode node(&desk);
   for (int i = 0; i < 3; ++i) node.CheckVariant();
   for (int i = 0; i < 2; ++i) node.CheckRange();
+  node.CheckAllSettings();
   node.StartOnWrongDirectory();
   if (choice == 1) node.CheckGeneratedFiles();
   if (choice >= 11) node.Serve();  // Serving is expensive, so a third of the runs do it.
