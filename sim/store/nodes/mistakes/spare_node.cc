@@ -128,6 +128,13 @@ class SpareNode {
                              "resident_objects_max: ", "resident_max: "})
       Require(absl::StrContains(defaults, line), absl::StrCat("--settings lacks ", line));
     setup_.parts["self"] += "\n" + defaults;
+    constexpr IoCall kCalls[] = {IoCall::kWrite, IoCall::kSync, IoCall::kSyncDirectory};
+    failing_call_ = {kCalls[random_.Below(std::size(kCalls))], 1};
+    Start({"--new-secret", path});
+    desk_.WaitUntil([this] { return run_->end.has_value(); }, kEndsWithin);
+    Require(!machine_->ReadTree(kConfigDirectory).contains(kSecretFile),
+            "--new-secret leaves its file after an error");
+    Finish(1);
     Start({"--new-secret", path});
     Finish(0);
     setup_.parts[kSecretFile] = machine_->ReadTree(kConfigDirectory)[kSecretFile];
@@ -166,6 +173,23 @@ class SpareNode {
     Require(machine_->ReadTree(kDataDirectory) == data, "a refused data directory is changed");
   }
 
+  // Fails one of the calls without which a node must not start.
+  void StartWithFailingCall() {
+    setup_ = DrawSetup(random_);
+    setup_.cause = "cannot start";
+    FileTree data;
+    const std::pair<IoCall, uint64_t> needed_calls[] = {
+        {IoCall::kSyncDirectory, 2}, {IoCall::kListen, setup_.shards + 2},
+        {IoCall::kSyncDirectory, 4}, {IoCall::kWrite, 1},
+        {IoCall::kSync, 1},          {IoCall::kRename, 1}};
+    const uint64_t choice = random_.Below(std::size(needed_calls));
+    if (choice == 0) data["IDENTITY"] = IdentityOfSetup(setup_) + "12\n";
+    const auto [call, count] = needed_calls[choice];
+    failing_call_ = {call, 1 + random_.Below(count)};
+    StartOn(data);
+    Finish(1);
+  }
+
   // Starts a node on a new data directory, or on one that all users can read, and lets strangers
   // connect to it.
   void Serve() {
@@ -188,6 +212,7 @@ class SpareNode {
       desk_.Sleep(Milliseconds(100));
     }
     desk_.Act([this] {
+      machine_->Send(Signal::kHangup);
       machine_->Send(random_.Below(2) == 0 ? Signal::kTerminate : Signal::kInterrupt);
     });
     const std::string log = Finish(0).errors;
@@ -235,6 +260,8 @@ class SpareNode {
       };
       command.on_end = [run = run_](const ProcessEnd& end) { run->end = end; };
       machine_->set_command(std::move(command));
+      if (const auto failing = std::exchange(failing_call_, {}))
+        cluster_.io_errors(machine_->id()).Arm(failing->first, failing->second);
       cluster_.Start(machine_->id());
     });
   }
@@ -275,6 +302,8 @@ class SpareNode {
   RandomStream random_ = desk_.Draw("setups of the spare node");
   Computer* machine_ = nullptr;
   NodeSetup setup_;
+  // If set, these are the arguments of IoErrors::Arm for the next start.
+  std::optional<std::pair<IoCall, uint64_t>> failing_call_;
   std::shared_ptr<RunState> run_;
 };
 
@@ -289,6 +318,7 @@ void TrySpareNode(OperatorDesk& desk) {
   node.CheckAllSettings();
   node.StartOnWrongDirectory();
   if (choice == 1) node.CheckGeneratedFiles();
+  if (choice >= 2 && choice <= 6) node.StartWithFailingCall();
   if (choice >= 11) node.Serve();  // Serving is expensive, so a third of the runs do it.
 }
 
