@@ -1,7 +1,5 @@
 #include "sim/store/nodes/mistakes/strangers.h"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <deque>
 #include <functional>
@@ -18,6 +16,8 @@
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/wire/codec.h"
+#include "sim/store/nodes/mistakes/played_peers.h"
+#include "sim/store/nodes/mistakes/stranger_handshake.h"
 #include "sim/store/oracles/promise.h"
 #include "storage/log/file_format.h"
 
@@ -27,139 +27,6 @@ namespace {
 ORACLE_PROMISE(kPortsFollowName, "ports follow their protocols",
                "A node admits a peer exactly if its handshake is right, answers HTTP as "
                "documented, and closes malformed, silent and surplus connections.");
-
-// This time is shorter than each time-out after which a node closes a connection anyway.
-constexpr Duration kReactsWithin = Seconds(1);
-
-// A TCP connection with blocking calls.
-class RawConnection {
- public:
-  RawConnection(EventLoop* loop, const Endpoint& to) : loop_(*loop) {
-    connecting_ = loop_.streams().Connect(to, std::bind_front(&RawConnection::OnOpen, this));
-  }
-  // Accepts one connection.
-  RawConnection(EventLoop* loop, uint16_t port)
-      : loop_(*loop), listener_(loop->streams().Listen("0.0.0.0", port).value()) {
-    listener_->Accept(std::bind_front(&RawConnection::OnOpen, this));
-  }
-
-  void Send(std::string_view bytes) {
-    Await([this] { return stream_ != nullptr; });
-    while (stream_ != nullptr && !is_closed && !is_blocked_) {
-      bytes.remove_prefix(stream_->TryWrite(bytes).value_or(bytes.size()));
-      if (bytes.empty()) return;
-      is_blocked_ = true;
-      stream_->WaitWritable([this](absl::Status) {
-        is_blocked_ = false;
-        loop_.Stop();
-      });
-      Await([this] { return !is_blocked_; });
-    }
-  }
-
-  // Blocks until `condition` holds, the connection has ended or the time is up. Returns
-  // `condition`.
-  bool Await(absl::FunctionRef<bool()> condition, Duration timeout = kReactsWithin) {
-    bool is_late = false;
-    const TimerId timer = loop_.After(timeout, [&] {
-      is_late = true;
-      loop_.Stop();
-    });
-    while (!condition() && !is_closed && !is_late) loop_.Run();
-    loop_.Cancel(timer);
-    return condition();
-  }
-  bool AwaitEnd(Duration timeout = kReactsWithin) {
-    return Await([this] { return is_closed; }, timeout);
-  }
-
-  std::string received;
-  bool is_closed = false;
-
- private:
-  void OnOpen(absl::StatusOr<std::unique_ptr<Stream>> stream) {
-    is_closed = !stream.ok();
-    loop_.Stop();
-    if (is_closed) return;
-    stream_ = *std::move(stream);
-    Read();
-  }
-
-  void Read() {
-    stream_->Read(buffer_, [this](absl::StatusOr<size_t> size) {
-      received.append(buffer_.data(), size.value_or(0));
-      is_closed = size.value_or(0) == 0;
-      if (!is_closed) Read();
-      loop_.Stop();
-    });
-  }
-
-  EventLoop& loop_;
-  std::vector<char> buffer_ = std::vector<char>(4096);
-  bool is_blocked_ = false;
-  std::unique_ptr<Pending> connecting_;
-  std::unique_ptr<Listener> listener_;
-  std::unique_ptr<Stream> stream_;
-};
-
-// This function and the next compute what all versions of the store must agree on.
-uint64_t ClusterOfSetup(const NodeSetup& setup) {
-  std::string bytes;
-  PutBytes(bytes, setup.members.size() > 5 ? "spare\n1" : "spare");
-  PutVarint(bytes, setup.shards);
-  for (const uint32_t member : setup.members) PutVarint(bytes, member);
-  uint64_t hash = 0xcbf29ce484222325;
-  for (const char byte : bytes) hash = (hash ^ static_cast<uint8_t>(byte)) * 0x100000001b3;
-  return hash;
-}
-
-// REQUIRES: `key` has 32 bytes.
-std::string ProofOfKey(const std::string& key, const std::string& role, const Hello& dialler,
-                       const Hello& listener) {
-  std::string text, proof(crypto_auth_hmacsha256_BYTES, '\0');
-  PutBytes(text, "paxosstore " + role);
-  for (const Hello& hello : {dialler, listener}) {
-    for (const uint64_t number : {hello.cluster, uint64_t{hello.node.value()},
-                                  uint64_t{hello.shard.value()}, hello.process})
-      PutVarint(text, number);
-    PutBytes(text, hello.place.host);
-    for (const uint32_t port : {hello.place.peer_port, hello.place.resp_port})
-      PutVarint(text, port);
-    PutBytes(text, hello.challenge);
-  }
-  crypto_auth_hmacsha256(reinterpret_cast<uint8_t*>(proof.data()),
-                         reinterpret_cast<const uint8_t*>(text.data()), text.size(),
-                         reinterpret_cast<const uint8_t*>(key.data()));
-  return proof;
-}
-
-std::string FrameOfHello(const Hello& hello) {
-  std::string frame;
-  FrameWriter writer;
-  writer.AddHello(hello);
-  writer.Take(&frame);
-  return frame;
-}
-
-// Skips heartbeats, and returns the Hello in the next other frame of the node, if there is one.
-std::optional<Hello> AwaitHello(RawConnection& link, Duration timeout = kReactsWithin) {
-  std::string& bytes = link.received;
-  const auto end = [&] { return kFrameHeaderBytes + Decoder(bytes.substr(8, 4)).Fixed32(); };
-  std::string payload;
-  while (payload.empty() &&
-         link.Await([&] { return bytes.size() >= kFrameHeaderBytes && bytes.size() >= end(); },
-                    timeout)) {
-    payload = bytes.substr(0, end()).substr(kFrameHeaderBytes);
-    bytes.erase(0, end());
-  }
-  DecodedPacket packet;
-  return PacketReader().Decode(payload, &packet).ok() ? packet.hello : std::nullopt;
-}
-
-std::optional<Hello> ExchangeHellos(RawConnection& link, const std::string& frame) {
-  link.Send(frame);
-  return AwaitHello(link);
-}
 
 // Returns the first frame of a handshake with one random flaw.
 std::string DrawWrongHello(Hello hello, RandomStream& random) {
@@ -198,7 +65,7 @@ std::string DrawWrongHello(Hello hello, RandomStream& random) {
 
 // Each function that takes a RandomStream makes one visit, and returns what the node has done wrong
 // or an empty string.
-struct Strangers {
+struct Strangers : VisitContext {
   std::string ShakeHands(RandomStream random) {
     const auto shard = static_cast<uint32_t>(random.Below(setup.shards));
     RawConnection link(loop.get(), {address, static_cast<uint16_t>(kPeerPort + shard)});
@@ -358,20 +225,6 @@ struct Strangers {
                ? ""
                : absl::StrCat("it keeps ", links.size(), " idle connections");
   }
-
-  // Marks `flaw` as one that no delay can explain, and returns it.
-  std::string Certain(std::string flaw) {
-    is_certain = true;
-    return flaw;
-  }
-
-  Computer& machine;
-  const NodeSetup& setup;
-  const std::string address;
-  const std::unique_ptr<EventLoop> loop;
-  std::set<std::string> challenges = {};
-  uint32_t last_id = 900;
-  bool is_certain = false;
 };
 
 }  // namespace
@@ -379,16 +232,17 @@ struct Strangers {
 void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& setup,
                       RandomStream& random) {
   NodeCluster& cluster = desk.cluster();
-  Strangers strangers{machine, setup, cluster.addresses().AddressOf(machine.id()),
-                      desk.system().NewLoop()};
-  const auto visit = [&](std::string (Strangers::*make)(RandomStream), int count) {
+  Strangers strangers{{desk, cluster.tally(kPortsFollowName), machine, setup,
+                       cluster.addresses().AddressOf(machine.id()), desk.system().NewLoop()}};
+  const auto visit = [&](const std::function<std::string(Strangers&, RandomStream)>& make,
+                         int count) {
     for (; count > 0; --count) {
       const RandomStream choices = desk.Draw("visit of a stranger");
       // A slow start or a retransmission can delay the node, so most flaws have to recur.
-      std::string flaw = (strangers.*make)(choices);
+      std::string flaw = make(strangers, choices);
       for (int i = 0; i < 4 && !flaw.empty() && !strangers.is_certain; ++i) {
         desk.Sleep(kReactsWithin);
-        flaw = (strangers.*make)(choices);
+        flaw = make(strangers, choices);
       }
       cluster.tally(kPortsFollowName).Judged();
       if (!flaw.empty())
@@ -397,17 +251,21 @@ void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& se
   };
   visit(&Strangers::AskHttp, 2);
   visit(&Strangers::ShakeHands, 8);
-  if (setup.members.size() > 1 && setup.peer_tls == "off") {
+  const bool admits_peers =
+      setup.members.size() > 1 && (setup.accepts_unproven || !setup.keys.empty());
+  if (admits_peers && setup.peer_tls == "off") {
+    visit(ExchangeSightings, 1);
     if (setup.accepts_unproven) visit(&Strangers::ComeBack, 1);
-    if (setup.accepts_unproven || !setup.keys.empty()) visit(&Strangers::AnswerDialler, 1);
+    visit(&Strangers::AnswerDialler, 1);
   }
-  // Waiting is rare, because the cluster's heartbeats make it expensive.
-  const bool waits = random.Below(setup.client_tls == "off" ? 32 : 5) == 1;
-  if (waits || setup.members.size() == 1)
-    desk.WaitUntil([&] { return machine.serves(); }, Seconds(5));
+  if (desk.WaitUntil([&] { return machine.serves(); }, Seconds(5)))
+    visit(CompareConnectionCounters, 1);
+  if (admits_peers && setup.peer_tls != "required" && setup.members.size() <= 5)
+    visit(AnnounceClusterState, 1);
   visit(&Strangers::AskHttp, 3);
   visit(&Strangers::BreakTls, 2);
-  if (waits) visit(&Strangers::StaySilent, 1);
+  // Long silences are rare, because the cluster's heartbeats make them expensive.
+  if (random.Below(setup.client_tls == "off" ? 32 : 5) == 1) visit(&Strangers::StaySilent, 1);
   if (random.Below(8) == 1) visit(&Strangers::Flood, 1);
 }
 
