@@ -9,6 +9,7 @@
 #include "core/replica/context/shard_options.h"
 #include "sim/store/clients/resp_clients.h"
 #include "sim/store/library.h"
+#include "sim/store/nodes/mistakes/bootstrap_ids.h"
 #include "sim/store/nodes/mistakes/spare_node.h"
 #include "sim/store/nodes/node_cluster.h"
 #include "sim/store/nodes/node_replicas.h"
@@ -295,6 +296,8 @@ void NodeRun::AddPhases() {
   cluster_.Then([this] {
     clients_->ReadAllKeys();
     AwaitClients();
+    desk_.Begin("the check of the bootstrap ids", /*exclusive=*/true,
+                [this] { ExpectBootstrapIds(desk_); });
     desk_.Begin("the audit of the metrics", /*exclusive=*/true, [this] {
       if (desk_.Draw("operator's audit of the metrics").Below(4) == 3) AuditMetrics(desk_);
     });
