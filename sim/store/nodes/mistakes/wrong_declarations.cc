@@ -1,5 +1,6 @@
 // Mistakes with the setting single_objects: declarations over existing keys, and outdated files.
 #include <algorithm>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@ namespace paxosstore::sim {
 namespace {
 
 constexpr char kDeclared[] = "{ databases: 3 prefixes: \"op:one:\" }", kUndeclared[] = "{ }";
+constexpr char kMistyped[] = "{ databases: 4 prefixes: \"op:one:\" }";
 
 // Changes the declarations while it writes keys with their prefix. Each key is written with one
 // value, and never again once its deletion has begun, so late writes cannot mislead the oracle.
@@ -24,12 +26,18 @@ class Redeclaration {
   void ChangeTo(const std::string& declarations) {
     InsistOnNewKey();
     const std::vector<CommandWords> named = WriteWithName();
+    const bool has_typo =
+        declarations == kDeclared && mistake_.desk().Draw("mistyped declaration").Below(2) == 1;
+    const NodeId mistyped = has_typo ? mistake_.others().front() : NodeId();
     for (const NodeId node : cluster_.nodes()) {
-      EditFile(node, declarations);
+      EditFile(node, node == mistyped ? kMistyped : declarations);
       ReadKeysAt(node);
     }
     mistake_.ExpectLog(mistake_.victim(), "is refused: the key \"op:one:");
+    mistake_.Expect([&] { return InfoOf(mistake_.victim())["single_objects_state"] == "refused"; },
+                    kMistakeRefusedName, "INFO does not say that the declarations are refused");
     ReadKeysEverywhere();
+    if (has_typo) CorrectAwaitedFile(mistyped);
     WriteDuringChange();
     mistake_.desk().Sleep(Milliseconds(300));
     ReadKeysEverywhere();
@@ -76,6 +84,31 @@ class Redeclaration {
       return computer.WriteTree(kConfigDirectory, {{kConfigFile, text}});
     mistake_.Reboot(node, [&](MachineFiles& files) { files.config = text; });
     mistake_.desk().WaitUntil([&] { return computer.serves(); }, Milliseconds(300));
+  }
+
+  std::map<std::string, std::string> InfoOf(NodeId node) {
+    return AskFields(mistake_.desk(), node, {"INFO", "consensus"});
+  }
+
+  // Deletes the keys, so that only the file of `node` prevents the change. Expects that the victim
+  // reports this, and then corrects the file.
+  void CorrectAwaitedFile(NodeId node) {
+    const auto is_awaited = [&] {
+      DeleteKeys();
+      auto info = InfoOf(mistake_.victim());
+      return info["single_objects"] == kUndeclared && info["single_objects_state"] == "waiting" &&
+             info["single_objects_awaits"] == ToString(node);
+    };
+    for (int look = 0; look < 2; ++look) {
+      // The second look comes after each node has repeated its search for keys.
+      if (look > 0) mistake_.desk().Sleep(Milliseconds(1200));
+      mistake_.Expect(
+          is_awaited, kMistakeRefusedName,
+          "the change does not wait for node " + ToString(node) + ", whose file differs");
+    }
+    mistake_.Reboot(node, [](MachineFiles& files) {
+      files.config = WithConfigField(files.config, "single_objects", kDeclared);
+    });
   }
 
   // Returns whether a node has acknowledged the key that is last in `attempted_`.
@@ -180,8 +213,8 @@ class Redeclaration {
 
   bool AllHave(const std::string& declarations) {
     return std::ranges::all_of(cluster_.status().settled_members(), [&](NodeId node) {
-      return AskFields(mistake_.desk(), node, {"INFO", "consensus"})["single_objects"] ==
-             declarations;
+      auto info = InfoOf(node);
+      return info["single_objects"] == declarations && info["single_objects_state"] == "agreed";
     });
   }
 
