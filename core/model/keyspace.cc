@@ -72,7 +72,7 @@ Keyspace::Keyspace(ObjectState& state, ElementOverlay& elements, std::string_vie
       object_(object),
       table_(state, elements),
       elements_grown_before_(elements.grown()) {
-  elements.set_grown_max(elements.grown() + kMadeBytesMax);
+  elements.set_grown_max(elements.grown() + THRESHOLD(kMadeBytes, kMadeBytesMax).value());
 }
 
 Reply Keyspace::Run(const Command& command) {

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 
+#include "core/base/threshold.h"
 #include "core/model/limits.h"
 #include "core/model/reply.h"
 
@@ -19,7 +20,7 @@ class ReplyBudget {
     return !exceeded();
   }
   bool Take(const Reply& item) { return Take(BytesOf(item) - sizeof(Reply)); }
-  bool exceeded() const { return bytes_ > kMadeBytesMax; }
+  bool exceeded() const { return bytes_ > THRESHOLD(kMadeBytes, kMadeBytesMax); }
 
   static Reply Error() { return Reply::Error("ERR the reply would be too long"); }
 

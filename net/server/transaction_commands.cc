@@ -5,6 +5,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
 #include "net/server/command_guards.h"
@@ -61,7 +62,7 @@ Reply RepliesOf(ServerCore& core, ServerClient& client, const Transaction& done,
 // limit is exceeded.
 bool Fits(Transaction& transaction, std::string_view text) {
   transaction.watched_bytes += sizeof(SeenKey) + 2 * text.size();
-  return transaction.watched_bytes <= model::kMadeBytesMax;
+  return transaction.watched_bytes <= THRESHOLD(kMadeBytes, model::kMadeBytesMax);
 }
 
 Reply WatchesTooMuchError() {

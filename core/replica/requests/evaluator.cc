@@ -164,7 +164,7 @@ bool Evaluator::RunCommands(Op& op, model::ObjectState& state, ElementOverlay& e
   op.key_counts = {};
   for (const model::Command& command : op.request.commands) {
     if (!replies.empty()) made += BytesOf(replies.back());
-    if (CROSSES(kMadeBytes, made > model::kMadeBytesMax)) {
+    if (made > THRESHOLD(kMadeBytes, model::kMadeBytesMax)) {
       elements.GiveUp();
       break;
     }

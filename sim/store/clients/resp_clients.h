@@ -46,8 +46,12 @@ class RespClients {
     LuaClients* lua = nullptr;         // If this is null, no client runs WorkloadSpec::lua.
     const ClientCuts* cuts = nullptr;  // may be null
     const TlsContext* tls = nullptr;   // If this is null, no client uses TLS.
-    // Sends a signal to the process of a node, in a later event. Only Audit needs this callback.
+
+    // Only Audit needs the remaining callbacks.
+    // Sends a signal to the process of a node, in a later event.
     std::function<void(NodeId, Signal)> signal = nullptr;
+    // Lowers a threshold at all nodes. The value UINT64_MAX restores it.
+    void (*lower_threshold)(std::string_view name, uint64_t value) = nullptr;
   };
 
   explicit RespClients(const Context& context);

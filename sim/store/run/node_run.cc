@@ -22,6 +22,7 @@
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/faults/store_injector.h"
 #include "sim/store/run/scenario_run.h"
+#include "sim/store/run/thresholds.h"
 #include "sim/store/run/trace/failure_recorder.h"
 #include "sim/store/run/trace/operation_recorder.h"
 #include "sim/store/run/trace/trace_book.h"
@@ -169,6 +170,9 @@ int NodeRun::RunClients(System& system) {
   context.lua = LoadLua(&judge());
   context.cuts = &cuts_;
   context.signal = std::bind_front(&NodeRun::SendSignal, this);
+  context.lower_threshold = [](std::string_view name, uint64_t value) {
+    std::ranges::find(AllThresholds(), name, &ThresholdInfo::name)->lower(value);
+  };
   if (scenario_.node.server.tls != "off") context.tls = tls.get();
   if (recorder_ != nullptr) context.observer = recorder_->clients();
   if (cluster_.observed())

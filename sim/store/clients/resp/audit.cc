@@ -87,8 +87,7 @@ void Auditor::Signal(NodeId target, RespClients::Signal signal) {
   client.Sleep(Milliseconds(1));
 }
 
-Queries Auditor::Draw(std::string_view section) {
-  Occurrence at;
+Queries Auditor::Draw(std::string_view section, Occurrence at) {
   if (!settings.password.empty()) at.bound["password"] = {settings.password};
   return QueriesOf(DrawCommand(DrawForm(FormsOf(section), random), at, random).words);
 }
@@ -129,6 +128,7 @@ void RunAudit(RespClient& client) {
                {"maxclients", AuditClientLimit, 4},
                {"the script cache", AuditScriptCache, 2, IS_LOWERED(kCachedScriptBytes)},
                {"the size of transactions", AuditTransactionSize, 64},
+               {"the memory of a request", AuditRequestMemory, 4, cluster.settings().is_upgraded},
                {"the idle timeout", AuditIdleTimeout, 24},
                {"unread replies", AuditReadAhead, 16},
                {"the budget for logins", AuditLoginBudget, 4, !cluster.settings().password.empty()},

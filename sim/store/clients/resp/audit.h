@@ -8,6 +8,7 @@
 #include <string>
 
 #include "sim/store/clients/resp/resp_client.h"
+#include "sim/store/clients/workload/commands/forms.h"
 
 namespace paxosstore::sim::resp {
 
@@ -35,7 +36,7 @@ class Auditor {
                                                       Greeting greeting = Greeting::kResp2);
   void Signal(NodeId target, RespClients::Signal signal);
   // Draws the requests of one form in a section of server.grammar.
-  Queries Draw(std::string_view section);
+  Queries Draw(std::string_view section, Occurrence at = {});
 
   // Fails the run unless `holds`. `expected` completes the sentence "expected ...".
   void Require(bool holds, const std::string& expected) const;
@@ -70,6 +71,7 @@ void AuditClientLimit(Auditor& audit);
 void AuditIdleTimeout(Auditor& audit);
 void AuditLoginBudget(Auditor& audit);
 void AuditReadAhead(Auditor& audit);
+void AuditRequestMemory(Auditor& audit);
 void AuditScriptCache(Auditor& audit);
 void AuditSubscriptions(Auditor& audit);
 void AuditTransactionSize(Auditor& audit);

@@ -1,6 +1,7 @@
 // These parts of the audit go up to a limit of the server and beyond it (docs/OPERATIONS.md).
 #include <algorithm>
 
+#include "absl/cleanup/cleanup.h"
 #include "absl/strings/str_cat.h"
 #include "core/base/threshold.h"
 #include "core/model/script/script.h"
@@ -155,6 +156,39 @@ void AuditLoginBudget(Auditor& audit) {
 void AuditReadAhead(Auditor& audit) {
   if (IS_LOWERED(kReadAheadBytes)) SendWithoutReading(audit, 512 << 10);
   SendWithoutReading(audit, 128 << 10);
+}
+
+// Checks the limit on the data that one request returns, writes or watches. The reference model
+// does not know this limit, so it is lowered only here.
+void AuditRequestMemory(Auditor& audit) {
+  const auto lower = audit.client.shared().context.lower_threshold;
+  lower("MadeBytes", 8 << 10);
+  const absl::Cleanup restore = [lower] { lower("MadeBytes", UINT64_MAX); };
+  for (int i = 0; i < 6; ++i) {
+    const bool is_too_large = audit.random.Below(6) != 0;
+    Occurrence at;
+    at.bound["times"] = {is_too_large ? "48" : "2"};
+    Queries queries = audit.Draw("audit: memory", at);
+    const std::string shown = Shown(queries.back());
+    queries.insert(queries.begin(), {{"DEL", "{m}a", "{m}l"}});
+    queries.push_back({{"DUMP", "{m}a"}});
+    const Answers answers = audit.main.Exchange(queries, audit.patiently);
+    audit.Require(!audit.main.closed(), "a reply to " + shown);
+    bool is_refused = false;
+    std::vector<model::Reply> dumps;
+    for (size_t j = 0; j < queries.size(); ++j) {
+      const model::Reply& reply = answers[j].reply;
+      if (queries[j].words[0] == "DUMP") dumps.push_back(reply);
+      if (HasShape(reply, "~*would be too long*|~*would write or return more*|-ERR the watched")) {
+        is_refused = true;
+      } else if ((!answers[j].ok() && !IsError(reply, "EXECABORT")) || IsError(reply, "CLOCKS")) {
+        throw Undecided{"a request was refused for another reason, or has timed out"};
+      }
+    }
+    audit.Require(is_refused == is_too_large,
+                  StrCat(is_too_large ? "a" : "no", " refusal for the size of ", shown));
+    audit.Require(!is_refused || dumps.front() == dumps.back(), "no effect of " + shown);
+  }
 }
 
 // The cache has one part for scripts that were named by SHA1, and one for the others. Each part
