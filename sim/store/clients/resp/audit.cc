@@ -53,6 +53,14 @@ void Auditor::ClearNode() {
                   {{"CONFIG", "RESETSTAT"}, "+OK"}});
 }
 
+std::vector<Connection*> Auditor::ConnectMany(size_t count) {
+  std::vector<Connection*> all;
+  while (all.size() < count) all.emplace_back(&Connect())->Start({{{"PING"}, "+PONG"}}, patiently);
+  client.Await([&] { return std::ranges::none_of(all, &Connection::busy); });
+  Require(std::ranges::none_of(all, &Connection::closed), "all new connections to be served");
+  return all;
+}
+
 std::vector<model::Reply> Auditor::Exchange(Connection& connection, const Queries& queries) {
   std::vector<model::Reply> replies;
   Manner manner = patiently;
@@ -133,8 +141,9 @@ void RunAudit(RespClient& client) {
                {"unread replies", AuditReadAhead, 16},
                {"the budget for logins", AuditLoginBudget, 4, !cluster.settings().password.empty()},
                {"a stalled peer", AuditStalledPeer, 8, has_peers},
-               {"a lost majority", AuditLostMajority, 7, has_peers},
-               {"a stop", AuditStop, 12}};
+               {"a lost majority", AuditLostMajority,
+                cluster.settings().in_flight_max > 0 ? 3u : 7u, has_peers},
+               {"a stop", AuditStop, 6}};
   for (const auto& part : parts) {
     if (client.Details().Below(part.one_run_in) + 1 != part.one_run_in || !part.applies) continue;
     // A signal disturbs the cluster for the rest of the run, so no part has to undo one.

@@ -26,6 +26,8 @@ class Auditor {
   // connections, lifts its limits on them, and resets its statistics.
   void ClearNode();
   Connection& Connect(Greeting greeting = Greeting::kResp2) { return client.Own(node, greeting); }
+  // Opens `count` connections at once, and waits until all have logged in.
+  std::vector<Connection*> ConnectMany(size_t count);
   // Sends a pipeline, and returns its replies. The part is exempt if the store refuses a request.
   std::vector<model::Reply> Exchange(Connection& connection, const Queries& queries);
   model::Reply Ask(const Query& query) { return Exchange(main, {query})[0]; }

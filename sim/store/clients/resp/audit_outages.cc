@@ -2,6 +2,7 @@
 // can require the replies and times of docs/OPERATIONS.md, which random faults would excuse.
 #include <algorithm>
 
+#include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
 #include "core/base/threshold.h"
 #include "sim/store/clients/resp/audit.h"
@@ -37,22 +38,111 @@ void RequireErrors(Auditor& audit, const std::string& shape) {
   }
 }
 
-// Fills the queue for admission with reads that cannot end. New clients must then be refused.
-void RequireOverload(Auditor& audit) {
-  std::vector<Queries> reads;
-  while (reads.size() < 32) reads.push_back({{{"GET", StrCat("resp:", reads.size())}}});
-  const auto answers = audit.StartMany(reads);
-  audit.client.Sleep(Milliseconds(900));
-  audit.Ask({{"PING"}, "+PONG"});
-  const auto late = audit.StartMany({reads[0]});
-  audit.client.Sleep(Milliseconds(500));
-  if (!answers->empty()) return;  // The requests have a short time-out, or were refused.
-  audit.Require(!late->empty() && IsError(late->at(0).reply, "OVERLOADED not done: too many"),
-                "OVERLOADED after other clients have waited for longer than wait_max");
-  InfoNumbers info = audit.Info("all");
-  for (const char* name : {"refused_commands", "total_error_replies", "errorstat_OVERLOADED.count",
-                           "cmdstat_get.rejected_calls"})
-    audit.RequireEqual(info[name], 1, name);
+void PausePeers(Auditor& audit) {
+  for (const NodeId peer : audit.peers) audit.Signal(peer, RespClients::Signal::kPause);
+}
+
+// Pauses the peers, and requires that a pipeline starts its commands without waiting for replies.
+void PausePeersUnderPipeline(Auditor& audit) {
+  Connection& connection = audit.Connect();
+  const std::string before =
+      audit.Exchange(connection, {{{"CLIENT", "SETNAME", "long"}}, {{"CLIENT", "INFO"}}})[1].text;
+  PausePeers(audit);
+  const Queries pipeline = audit.Draw("audit: pipeline");
+  connection.Start(pipeline, audit.patiently);
+  audit.client.Sleep(Milliseconds(400));
+  const std::string after = audit.Ask({{"CLIENT", "LIST"}, "$"}).text;
+  if (IS_LOWERED(kBytesInFlight) || FieldOfClient(after, "long", "omem") != 0u) return;
+  const uint64_t limit = audit.settings.pipeline_max > 0 ? audit.settings.pipeline_max : 1024;
+  const uint64_t started = FieldOfClient(after, "long", "tot-cmds").value_or(0) -
+                           FieldOfClient(before, "long", "tot-cmds").value_or(0);
+  audit.Require(started >= std::min<uint64_t>(limit, pipeline.size()),
+                "more commands of a pipeline in flight: " + after);
+}
+
+// Pauses the peers, and fills the admission queue with reads that cannot end. The node must then
+// refuse, delay or serve each new request, according to its kind.
+void PausePeersUnderOverload(Auditor& audit) {
+  constexpr const char* kKinds[] = {"refused", "delayed", "served"};
+  const std::vector<Connection*> readers = audit.ConnectMany(32), late = audit.ConnectMany(12);
+  Connection& pipeline = *audit.ConnectMany(1)[0];
+  PausePeers(audit);
+  // The second command arrives during the overload. It must wait, because the first is in progress.
+  Manner in_halves = audit.patiently;
+  in_halves.cuts = {Manner::kWhole / 2};
+  in_halves.gap = Milliseconds(700);
+  pipeline.Start(Queries(2, {{"GET", "resp:first"}}), in_halves);
+  for (size_t i = 0; i < readers.size(); ++i)
+    readers[i]->Start({{{"GET", StrCat("resp:", i)}}}, audit.patiently);
+  audit.client.Sleep(Milliseconds(700));
+  std::vector<Queries> forms;
+  const auto replies = std::make_shared<std::vector<model::Reply>>(late.size());
+  for (size_t i = 0; i < late.size(); ++i) {
+    forms.push_back(audit.Draw(StrCat("audit: ", kKinds[i % 3], " under overload")));
+    late[i]->Start(forms[i], audit.patiently,
+                   [replies, i](const Answers& answers) { (*replies)[i] = answers.back().reply; });
+  }
+  audit.client.Sleep(Milliseconds(400));
+  const std::vector<model::Reply> seen = *replies;
+  InfoNumbers info = audit.Info("all"), counts;
+  audit.client.Sleep(Milliseconds(150));
+  // The overload is over if the reads have a short time-out, or were refused.
+  if (!std::ranges::all_of(readers, &Connection::busy) || info["cmdstat_get.failed_calls"] > 0)
+    return;
+  for (size_t i = 0; i < late.size(); ++i) {
+    const std::string kind = kKinds[i % 3];
+    const std::string statistic = "cmdstat_" + absl::AsciiStrToLower(forms[i].back().words[0]);
+    const char* const outcome = IsError(seen[i], "OVERLOADED not done: too many") ? "refused"
+                                : seen[i] == model::Reply() && info[statistic + ".calls"] == 0
+                                    ? "delayed"
+                                    : "served";
+    audit.Require(outcome == kind, StrCat(Shown(forms[i].back()), " to be ", kind,
+                                          " under overload, not ", outcome));
+    audit.Require(kind != "served" || !late[i]->busy(), "a reply to " + Shown(forms[i].back()));
+    counts[statistic + ".rejected_calls"] += kind == "refused";
+    for (const char* name :
+         {"refused_commands", "total_error_replies", "errorstat_OVERLOADED.count"})
+      counts[name] += kind == "refused";
+  }
+  for (const auto& [name, count] : counts) audit.RequireEqual(info[name], count, name);
+  for (Connection* connection : late) {
+    if (!connection->busy())
+      connection->Start(audit.Draw("audit: in order under overload"), audit.patiently);
+  }
+  audit.client.Await([&] { return std::ranges::none_of(late, &Connection::busy); });
+  audit.Require(std::ranges::none_of(late, &Connection::closed), "a reply to each delayed request");
+}
+
+// Stops the node while one client keeps writing, and another one has not read a long reply. Both
+// still send after the node has stopped serving them, which must not cost them a reply.
+void StopUnderLoad(Auditor& audit) {
+  const std::vector<Connection*> connections = audit.ConnectMany(2);
+  const auto read = std::make_shared<Answers>();
+  Manner slowly = audit.patiently, steadily = audit.patiently;
+  slowly.cuts = {Manner::kWhole - 1};
+  slowly.gap = Milliseconds(800);
+  slowly.read_after = Milliseconds(1100);
+  const std::string kibibytes = StrCat(112 << audit.random.Below(2));
+  connections[0]->Start(
+      {{{"EVAL", "return string.rep(string.rep('x', 1024), " + kibibytes + ")", "0"}, "$"},
+       {{"PING"}}},
+      slowly, [read](const Answers& answers) { *read = answers; });
+  const Queries writes(64, {{"INCR", "resp:stop"}, ":"});
+  for (size_t i = 1; i < writes.size(); ++i)
+    steadily.cuts.push_back(Manner::kWhole * i / writes.size());
+  steadily.gap = Milliseconds(16);
+  audit.Signal(audit.node, RespClients::Signal::kTerminate);
+  int64_t done = 0, unknown = 0;
+  for (const Answer& answer : connections[1]->Exchange(writes, steadily)) {
+    done += answer.ok();
+    unknown += IsError(answer.reply, "UNKNOWN");
+  }
+  audit.client.Await([&] { return !read->empty(); });
+  audit.Require(read->front().ok(), "the whole reply for a client that reads late");
+  const Answer sum = audit.client.Own(audit.peers[0]).Ask({{"INCRBY", "resp:stop", "0"}, ":"});
+  if (!sum.ok()) throw Undecided{"a replica has refused a request, or has timed out"};
+  audit.Require(done <= sum.reply.integer && sum.reply.integer <= done + unknown,
+                StrCat("only the ", done, " answered writes to be done, not ", sum.reply.integer));
 }
 
 }  // namespace
@@ -101,13 +191,15 @@ void AuditStalledPeer(Auditor& audit) {
 void AuditLostMajority(Auditor& audit) {
   Connection& subscriber = audit.Connect();
   audit.Exchange(subscriber, {{{"SUBSCRIBE", "news"}, "*3"}});
-  for (const NodeId peer : audit.peers) audit.Signal(peer, RespClients::Signal::kPause);
-  if (audit.settings.in_flight_max > 0) RequireOverload(audit);
+  audit.AwaitInfo("consensus", "quorum_reachable", 1);
+  audit.settings.in_flight_max > 0 ? PausePeersUnderOverload(audit)
+                                   : PausePeersUnderPipeline(audit);
   RequireErrors(audit, "-");
   audit.AwaitClosed(subscriber, "a subscriber");
   audit.AwaitInfo("stats", "disconnected_subscribers", 1);
   audit.client.Sleep(Seconds(1));  // Each shard notices the loss by itself.
   audit.AwaitInfo("clients", "commands_in_flight", 1);
+  audit.AwaitInfo("consensus", "quorum_reachable", 0);
   RequireErrors(audit, "-CLUSTERDOWN not done: this node cannot reach|-MOVED|-CROSSSLOT");
   audit.Require(IsError(audit.main.Ask({{"SUBSCRIBE", "news"}}).reply, "CLUSTERDOWN"),
                 "CLUSTERDOWN for SUBSCRIBE");
@@ -115,6 +207,10 @@ void AuditLostMajority(Auditor& audit) {
 
 // A stopping node closes an idle connection after 250 ms, and a busy one after 500 ms.
 void AuditStop(Auditor& audit) {
+  const Duration drain_max = audit.settings.drain_max;
+  const bool has_time = drain_max == Duration() || drain_max >= Seconds(5);
+  if (has_time && audit.peers.size() >= 2 && audit.random.Below(2) == 1)
+    return StopUnderLoad(audit);
   Connection& idle = audit.Connect();
   audit.Exchange(idle, {{{"PING"}}});
   const Duration slack = TimeOfExchange(audit, idle, {{{"PING"}}}) * 3 + Milliseconds(100);
