@@ -50,6 +50,8 @@ class RespClients {
     // Only Audit needs the remaining callbacks.
     // Sends a signal to the process of a node, in a later event.
     std::function<void(NodeId, Signal)> signal = nullptr;
+    // Returns the number of lines in the logs of all nodes that contain `text`.
+    std::function<int64_t(std::string_view text)> count_log_lines = nullptr;
     // Lowers a threshold at all nodes. The value UINT64_MAX restores it.
     void (*lower_threshold)(std::string_view name, uint64_t value) = nullptr;
   };

@@ -170,6 +170,13 @@ int NodeRun::RunClients(System& system) {
   context.lua = LoadLua(&judge());
   context.cuts = &cuts_;
   context.signal = std::bind_front(&NodeRun::SendSignal, this);
+  context.count_log_lines = [this](std::string_view text) {
+    int64_t count = 0;
+    for (const NodeId node : cluster_.nodes()) {
+      for (const std::string& line : cluster_.LogOf(node)) count += line.find(text) != line.npos;
+    }
+    return count;
+  };
   context.lower_threshold = [](std::string_view name, uint64_t value) {
     std::ranges::find(AllThresholds(), name, &ThresholdInfo::name)->lower(value);
   };

@@ -139,7 +139,7 @@ void RunAudit(RespClient& client) {
                {"the memory of a request", AuditRequestMemory, 4, cluster.settings().is_upgraded},
                {"the idle timeout", AuditIdleTimeout, 24},
                {"unread replies", AuditReadAhead, 16},
-               {"the budget for logins", AuditLoginBudget, 4, !cluster.settings().password.empty()},
+               {"the budget for logins", AuditLoginBudget, 3, !cluster.settings().password.empty()},
                {"a stalled peer", AuditStalledPeer, 8, has_peers},
                {"a lost majority", AuditLostMajority,
                 cluster.settings().in_flight_max > 0 ? 3u : 7u, has_peers},

@@ -38,6 +38,23 @@ void SendWithoutReading(Auditor& audit, size_t bytes) {
   audit.AwaitInfo("clients", "connected_clients", 1);
 }
 
+// Requires that clients without a login cause at most one log line of each kind in 10 s.
+void RequireFewLogLines(Auditor& audit) {
+  const auto& count = audit.client.shared().context.count_log_lines;
+  const auto count_all = [&] {
+    return count("failed login") + count("Protocol error") + count("an HTTP request");
+  };
+  const int64_t before = count_all();
+  const Instant began = audit.client.now();
+  const std::vector<Queries> pipelines(4, audit.Draw("audit: logged"));
+  const auto answers = audit.StartMany(pipelines, Greeting::kNone);
+  audit.client.Await([&] { return answers->size() == pipelines.size(); });
+  audit.AwaitEqual([&] { return std::min<int64_t>(count_all(), 1); }, 1,
+                   "the least number of log lines about clients");
+  audit.Require(count_all() - before <= 1 + (audit.client.now() - began).ns / Seconds(5).ns,
+                "one log line for several clients that send " + Shown(pipelines[0][0]));
+}
+
 }  // namespace
 
 // The commands in flight are limited for one long pipeline, and for many connections together.
@@ -97,6 +114,11 @@ void AuditClientLimit(Auditor& audit) {
       anonymous.erase(anonymous.begin());
     }
     if (is_due && !logs_in) anonymous.push_back(&connection);
+    if (!anonymous.empty() && audit.random.Below(4) == 1) {
+      anonymous[0]->Close();
+      anonymous.erase(anonymous.begin());
+      audit.AwaitInfo("clients", "connected_clients", --counts["connected_clients"]);
+    }
   }
   InfoNumbers info = audit.Info("default");
   for (const auto& [name, count] : counts) audit.RequireEqual(info[name], count, name);
@@ -147,7 +169,10 @@ void AuditLoginBudget(Auditor& audit) {
   } else if (audit.random.Below(2) == 0) {
     audit.Exchange(anonymous(), Queries(1400, {{"x"}, "-NOAUTH"}));
   } else {
-    return;
+    // Each argument counts with some overhead, so that many short ones are limited too.
+    audit.Exchange(anonymous(), {{Words(500, "x"), "-NOAUTH"}});
+    anonymous().Exchange({{Words(1000, "x"), "-ERR Protocol error: too big"}}, audit.patiently);
+    return RequireFewLogLines(audit);
   }
   audit.Require(audit.client.now() - began > Milliseconds(300),
                 "a pause after too many connections or commands without a login");

@@ -4,6 +4,7 @@
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_split.h"
 #include "net/resp/request_writer.h"
 #include "sim/store/clients/resp/audit.h"
 
@@ -121,12 +122,42 @@ class StatisticsAudit {
     require(next == log.size(), "only the audit's commands, the newest first,");
   }
 
+  void CheckLinesOfInfo(const std::string& text) {
+    const Words lines = absl::StrSplit(text, "\r\n");
+    int64_t engines = 0;
+    for (size_t i = 0; i < lines.size(); ++i) {
+      const std::string& line = lines[i];
+      const bool is_heading = i == 0 || lines[i - 1].empty();
+      audit_.Require(line.empty() || FitsPattern(line, is_heading ? "# [A-Z]*" : "[a-z]*:*"),
+                     "no malformed line in INFO: " + line);
+      audit_.Require(
+          !FitsPattern(line, "*[:=]4294967295") && !FitsPattern(line, "*[:=]1844674407??????????*"),
+          "no counter that has wrapped around: " + line);
+      engines += FitsPattern(line, "engine_*,write_amplification=*");
+      // The audit calls no command often enough to round 10 microseconds down to a mean of zero.
+      audit_.Require(!FitsPattern(line, "*usec_per_call=[!0-9]*") &&
+                         !FitsPattern(line, "*usec=[1-9][0-9]*,usec_per_call=0.00,*"),
+                     "a true mean in " + line);
+    }
+    audit_.RequireEqual(engines, 3, "the number of engines in INFO");
+  }
+
   void CheckInfo() {
-    InfoNumbers info = ParseInfoNumbers(Send(audit_.main, {{{"INFO", "all"}, "$"}})[1].text);
+    const std::string text = Send(audit_.main, {{{"INFO", "all"}, "$"}})[1].text;
+    CheckLinesOfInfo(text);
+    InfoNumbers info = ParseInfoNumbers(text);
     for (const auto& [name, count] : counts_) audit_.RequireEqual(info[name], count, name);
     for (const auto& [name, count] : info) {
       if (FitsPattern(name, "errorstat_*") || FitsPattern(name, "cmdstat_*calls"))
         audit_.Require(counts_.contains(name), "no " + name);
+    }
+    for (const std::string engine : {"engine_bitcask", "engine_lsm", "engine_main_delta"}) {
+      const int64_t applied = info[engine + ".applied_bytes"],
+                    written = info[engine + ".written_bytes"];
+      if (applied == 0 || written < applied) continue;
+      const std::string rest = text.substr(text.find(engine + ":"));
+      audit_.Require(FitsPattern(rest.substr(0, rest.find('\r')), "*amplification=[1-9]*"),
+                     "a write_amplification of at least 1 for " + engine);
     }
     int64_t us_max = 0;
     for (const Sent& sent : sent_) {
