@@ -7,6 +7,7 @@ Short requests that ask for gigabytes. Each is refused, changes nothing, and lea
 import os
 import re
 import resource
+import select
 import socket
 import struct
 import sys
@@ -84,13 +85,22 @@ class GreedyClients(RealNodesTest):
         def blocked():
             return int(re.search(r"blocked_clients:(\d+)", self.nodes.ask(1, ("INFO", "clients"))[0])[1])
 
-        with socket.create_connection(("127.0.0.1", self.nodes.port), timeout=SLOWNESS) as gone:
-            gone.sendall(resp.encode(("BLPOP", "queue", 0)))
-            with self.assertRaises(TimeoutError):
-                while True:  # until the node reads no more
-                    gone.sendall(resp.encode(("ECHO", LONG)))
-            self.assertEqual(blocked(), 1)
-            gone.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        deadline = time.monotonic() + TIMEOUT
+        while True:
+            with socket.create_connection(("127.0.0.1", self.nodes.port), timeout=SLOWNESS) as gone:
+                gone.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                gone.sendall(resp.encode(("BLPOP", "queue", 0)))
+                while blocked() == 0 and not select.select([gone], [], [], 0.05)[0]:
+                    self.assertLess(time.monotonic(), deadline)
+                with self.assertRaises(TimeoutError):
+                    while True:  # until the node reads no more
+                        gone.sendall(resp.encode(("ECHO", LONG)))
+                if blocked() == 1:
+                    break
+                # On a busy machine the node may lose its quorum for a moment, and must then refuse the BLPOP.
+                refusal = gone.recv(200)
+                self.assertRegex(refusal, rb"^-(CLUSTERDOWN|OVERLOADED) not done")
+                self.assertLess(time.monotonic(), deadline, refusal)
         deadline = time.monotonic() + TIMEOUT
         while blocked() > 0:
             self.assertLess(time.monotonic(), deadline)
