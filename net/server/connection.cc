@@ -317,7 +317,11 @@ void Connection::TurnAway() {
 
 void Connection::RunServer(const ServerCommand& command, const std::vector<std::string>& argv) {
   session_.last_command_name = command.name;
-  if (argv.size() > 1 && !command.subcommands.empty()) session_.last_command_name += "|" + argv[1];
+  // CLIENT LIST shows this name, so it must not contain bytes that the client has chosen.
+  for (const ServerCommand& sub : command.subcommands) {
+    if (argv.size() > 1 && SameWord(sub.name, argv[1]))
+      session_.last_command_name.append("|").append(sub.name);
+  }
   if (!ArityFits(command.arity, argv.size())) {
     session_.transaction.broken |= session_.transaction.open;
     return Reject(command.name, model::WrongArityError(command.name));

@@ -95,7 +95,7 @@ TEST_F(ServerTest, ClientsSeeNameAndCloseEachOther) {
   one->Send("CLIENT LIST\r\n");
   ASSERT_TRUE(RunUntil(loop_, [&] { return one->got.find("id=2") != std::string::npos; }));
   EXPECT_THAT(one->got, HasSubstr("id=1 addr=127.0.0.1:"));
-  EXPECT_THAT(one->got, HasSubstr("cmd=client|LIST"));
+  EXPECT_THAT(one->got, HasSubstr("cmd=client|list"));
   EXPECT_THAT(one->got, HasSubstr("lib-name=hiredis"));
   EXPECT_TRUE(Says(*one, "CLIENT KILL ID 99\r\n", ":0\r\n"));
   EXPECT_TRUE(Says(*one, "CLIENT KILL 1.2.3.4:5\r\n", "-ERR No such client\r\n"));
@@ -103,6 +103,16 @@ TEST_F(ServerTest, ClientsSeeNameAndCloseEachOther) {
   EXPECT_TRUE(RunUntil(loop_, [&] { return two->closed; }));
   EXPECT_TRUE(Says(*one, "CLIENT KILL ID 1 SKIPME no\r\n", ":1\r\n"));
   EXPECT_TRUE(RunUntil(loop_, [&] { return one->closed; }));
+}
+
+TEST_F(ServerTest, AnUnknownSubcommandCannotForgeALineOfClientList) {
+  auto forger = Connect();
+  auto admin = Connect();
+  forger->Send("CLIENT \"x\\nid=99\"\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return !forger->got.empty(); }));
+  admin->Send("CLIENT LIST\r\n");
+  ASSERT_TRUE(RunUntil(loop_, [&] { return admin->got.find("id=2") != std::string::npos; }));
+  EXPECT_THAT(admin->got, HasSubstr(" cmd=client user="));
 }
 
 TEST_F(ServerTest, AnEmptyFilterKillsNoClient) {
