@@ -139,6 +139,7 @@ std::optional<Reply> ParseCommandInto(std::span<std::string> argv, Command& comm
   if (!ArityFits(*spec, argv.size())) return WrongArityError(spec->name);
   command.spec = spec;
   command.seed = command.submission = 0;
+  command.has_blocked = false;
   command.args.resize(argv.size() - 1);
   std::ranges::swap_ranges(command.args, argv.subspan(1));
   if (command.KeyCount() > 0) return std::nullopt;

@@ -32,6 +32,9 @@ struct Command {
   // messages, which are returned with the reply and this id (attached_messages.h). A retry has
   // another id, so its node can tell that it must not publish them again.
   uint64_t submission = 0;
+  // True once a blocking command has found nothing and has begun to wait. It then treats a source
+  // key of another type as empty. XREADGROUP still fails, because its group is gone.
+  bool has_blocked = false;
 
   // Returns the keys of the command, in the given order and with repetitions; at least one. All
   // must belong to one object when the command is submitted. The results are views into args.

@@ -217,6 +217,7 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
     if (!std::holds_alternative<model::Command>(command)) return Malformed("no valid command");
     request.commands.push_back(std::get<model::Command>(std::move(command)));
     request.commands.back().submission = words.submission();
+    request.commands.back().has_blocked = words.has_blocked();
   }
   if (request.commands.empty() && !in.has_fetch()) return Malformed("request without commands");
   for (const wire::ForwardQuery::SeenKey& seen : in.unchanged()) {

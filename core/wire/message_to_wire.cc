@@ -211,6 +211,7 @@ struct BodyToWire {
       added.add_argv(command.spec->name.data(), command.spec->name.size());
       for (const std::string& arg : command.args) added.add_argv(arg);
       added.set_submission(command.submission);
+      added.set_has_blocked(command.has_blocked);
     }
     to.set_client(request.id.client.value());
     to.set_sequence(request.id.sequence);

@@ -43,13 +43,14 @@ Reply PopAt(const Command& command, Keyspace& keys, End end) {
 }
 
 // Pops from the first non-empty list. `args` is: numkeys key [key ...] END [COUNT count]
-Reply PopFirst(std::span<const std::string> args, Keyspace& keys) {
+Reply PopFirst(std::span<const std::string> args, Keyspace& keys, bool has_blocked = false) {
   PopFromFirst pop;
   if (std::optional<Reply> error = ParsePopFromFirst(args, "left", "right", pop))
     return *std::move(error);
   const End end = pop.second_end ? End::kRight : End::kLeft;
   for (const std::string& key : pop.keys) {
     List list(keys, key);
+    if (list.wrong_type() && has_blocked) continue;
     if (list.wrong_type()) return WrongTypeError();
     if (list.size() == 0) continue;
     std::vector<Reply> items;
@@ -98,6 +99,7 @@ Reply PopOne(const Command& command, Keyspace& keys, End end) {
   if (std::optional<Reply> error = CheckTimeout(args.back())) return *std::move(error);
   for (const std::string& key : args.first(args.size() - 1)) {
     List list(keys, key);
+    if (list.wrong_type() && command.has_blocked) continue;
     if (list.wrong_type()) return WrongTypeError();
     if (list.size() > 0) return Reply::Array({Reply::Bulk(key), Reply::Bulk(list.Pop(end))});
   }
@@ -106,19 +108,26 @@ Reply PopOne(const Command& command, Keyspace& keys, End end) {
 
 Reply EvaluateBlmpop(const Command& command, Keyspace& keys) {
   if (std::optional<Reply> error = CheckTimeout(command.args[0])) return *std::move(error);
-  return PopFirst(std::span(command.args).subspan(1), keys);
+  return PopFirst(std::span(command.args).subspan(1), keys, command.has_blocked);
+}
+
+// Returns true if the source of a blocked move has changed its type.
+bool IgnoresSource(const Command& command, Keyspace& keys) {
+  return command.has_blocked && HoldsOther(keys.Find(command.args[0]), KeyType::kList);
 }
 
 Reply EvaluateBlmove(const Command& command, Keyspace& keys) {
   const std::optional<End> from = ParseEnd(command.args[2]), to = ParseEnd(command.args[3]);
   if (!from.has_value() || !to.has_value()) return SyntaxError();
   if (std::optional<Reply> error = CheckTimeout(command.args[4])) return *std::move(error);
+  if (IgnoresSource(command, keys)) return Reply::NullArray();
   Reply moved = Move(keys, command.args[0], *from, command.args[1], *to);
   return moved.kind == Reply::Kind::kNull ? Reply::NullArray() : moved;
 }
 
 Reply EvaluateBrpoplpush(const Command& command, Keyspace& keys) {
   if (std::optional<Reply> error = CheckTimeout(command.args[2])) return *std::move(error);
+  if (IgnoresSource(command, keys)) return Reply::NullArray();
   Reply moved = Move(keys, command.args[0], End::kRight, command.args[1], End::kLeft);
   return moved.kind == Reply::Kind::kNull ? Reply::NullArray() : moved;
 }

@@ -139,12 +139,13 @@ Reply PopMembers(const Command& command, Keyspace& keys, bool highest) {
 }
 
 // Pops from the first non-empty sorted set. `args` is: numkeys key [key ...] END [COUNT count]
-Reply PopFromAny(std::span<const std::string> args, Keyspace& keys) {
+Reply PopFromAny(std::span<const std::string> args, Keyspace& keys, bool has_blocked = false) {
   PopFromFirst pop;
   if (std::optional<Reply> error = ParsePopFromFirst(args, "min", "max", pop))
     return *std::move(error);
   for (const std::string& key : pop.keys) {
     SortedSet set(keys, key);
+    if (set.wrong_type() && has_blocked) continue;
     if (set.wrong_type()) return WrongTypeError();
     if (set.size() == 0) continue;
     std::vector<Reply> pairs = PopFrom(set, pop.count, pop.second_end), items;
@@ -168,6 +169,7 @@ Reply PopScored(const Command& command, Keyspace& keys, bool highest) {
   if (std::optional<Reply> error = CheckTimeout(args.back())) return *std::move(error);
   for (const std::string& key : args.first(args.size() - 1)) {
     SortedSet set(keys, key);
+    if (set.wrong_type() && command.has_blocked) continue;
     if (set.wrong_type()) return WrongTypeError();
     if (set.size() == 0) continue;
     std::vector<Reply> items = PopFrom(set, 1, highest);
@@ -179,7 +181,7 @@ Reply PopScored(const Command& command, Keyspace& keys, bool highest) {
 
 Reply EvaluateBzmpop(const Command& command, Keyspace& keys) {
   if (std::optional<Reply> error = CheckTimeout(command.args[0])) return *std::move(error);
-  return PopFromAny(std::span(command.args).subspan(1), keys);
+  return PopFromAny(std::span(command.args).subspan(1), keys, command.has_blocked);
 }
 
 }  // namespace

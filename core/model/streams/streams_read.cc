@@ -55,6 +55,7 @@ Reply EvaluateXread(const Command& command, Keyspace& keys) {
   ReplyBudget budget;
   for (size_t i = 0; i < options.keys.size(); ++i) {
     const Stream stream(keys, options.keys[i]);
+    if (stream.wrong_type() && command.has_blocked) continue;
     if (stream.wrong_type()) return WrongTypeError();
     if (!after[i].has_value() || stream.head().last <= *after[i]) continue;
     if (budget.exceeded()) return ReplyBudget::Error();

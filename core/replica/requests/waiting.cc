@@ -261,6 +261,7 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     } else {
       if (!waiter->seen.has_value()) PinStart(command, LevelsFor(command, levels));
       waiter->seen = result.version;
+      command.has_blocked = true;
       DECISION(object, "keeps {} blocked: entry {} has nothing for it", waiter->request,
                result.version);
       Levels untouched = all;
@@ -343,6 +344,7 @@ void Waiting::OnAttempt(const std::string& object, const WaiterPtr& waiter, Resu
   if (waiter->dismissed.has_value()) return End(object, waiter, Refusal(*waiter->dismissed));
   SOMETIMES(kSomebodyElseTookIt);
   waiter->seen = result.version;
+  waiter->request.commands[0].has_blocked = true;
   waiter->passed_over = false;
   ++waiter->request.id.sequence;
 }

@@ -50,7 +50,9 @@ SENT_FIELDS(ForwardReply, round, result, at_work, piece, ticket)
 SENT_FIELDS(MembersNotice, configuration, taken_over)
 #undef SENT_FIELDS
 // These types also have fields that stay with the sender.
-auto SentFields(const model::Command& m) { return std::tie(m.spec->name, m.args, m.submission); }
+auto SentFields(const model::Command& m) {
+  return std::tie(m.spec->name, m.args, m.submission, m.has_blocked);
+}
 auto SentFields(const Request& m) {
   return std::tie(m.object, m.commands, m.id, m.waiter, m.unchanged, m.forward_id, m.restores);
 }

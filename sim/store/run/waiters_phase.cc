@@ -75,7 +75,9 @@ class WaitersPhase {
     if (has_groups && !state_.states[0].contains(tag_ + "a")) {
       for (const char* key : {"a", "b"}) Write("xgroup create " + tag_ + key + " g 0 mkstream");
     } else if (drawn == 0) {
-      Write("mset K x L x");
+      Write("set K x");
+      Write(commands_.add);
+      Block(/*times_out=*/true);
       Write("del K L");
     } else if (drawn == 1 && !blocked_.empty()) {
       CancelOldest();
@@ -170,12 +172,18 @@ class WaitersPhase {
                               "the limits of the notices between nodes are lowered");
   }
 
-  // A blocked request ignores a key of another type, unless its consumer group is gone.
   bool IsDue(const Sent& waiter) const {
-    const model::Reply reply = reference::RightReplies(StepOf(waiter), state_)[0];
-    if (waiter.node == absent_ || reply.kind == model::Reply::Kind::kNullArray) return false;
-    return reply.kind != model::Reply::Kind::kError || !waiter.has_blocked ||
-           waiter.words[0] == "xreadgroup";
+    return waiter.node != absent_ && KindOfReply(waiter) != model::Reply::Kind::kNullArray;
+  }
+
+  // Returns the kind of reply that the request would get now. For a blocked request, a key that
+  // has become a string counts as missing.
+  model::Reply::Kind KindOfReply(const Sent& sent) const {
+    reference::Possibilities visible = state_;
+    std::erase_if(visible.states[0], [&sent](const auto& key) {
+      return sent.has_blocked && std::holds_alternative<std::string>(*key.second.value);
+    });
+    return reference::RightReplies(StepOf(sent), visible)[0].kind;
   }
 
   static reference::Step StepOf(const Sent& sent) {
@@ -191,9 +199,12 @@ class WaitersPhase {
     is_exempt_ = !tally_.JudgedUnless(has_failed, "a request has failed");
     if (is_exempt_) return;
     reference::Step step = StepOf(sent);
-    if (sent.has_blocked &&
-        reference::RightReplies(step, state_)[0].kind == model::Reply::Kind::kError) {
-      if (!sent.result->replies.at(0).text.starts_with("NOGROUP")) Fail(sent, "lacks NOGROUP");
+    const bool must_fail = KindOfReply(sent) == model::Reply::Kind::kError;
+    const model::Reply& reply = sent.result->replies.at(0);
+    if (must_fail && reply.kind != model::Reply::Kind::kError) Fail(sent, "lacks an error");
+    if (!must_fail && reply.text.starts_with("WRONGTYPE")) Fail(sent, "gets a type error");
+    if (sent.has_blocked && must_fail) {
+      if (!reply.text.starts_with("NOGROUP")) Fail(sent, "lacks NOGROUP");
       return;
     }
     step.replies = &sent.result->replies;

@@ -92,8 +92,15 @@ Reply PopFromFirstKey(Call& call, bool blocks, std::initializer_list<std::string
   for (const std::string& key : keys) {
     const std::vector<Reply> popped = pop(call, key, second, count);
     if (!popped.empty()) return Reply::Array({Reply::Bulk(key), Reply::Array(popped)});
+    if (blocks) MayIgnoreWrongType(call);
   }
   return blocks ? EndOfWait(call) : Reply::NullArray();
+}
+
+void MayIgnoreWrongType(Call& call) {
+  if (!call.failed() || !call.execution().may_have_waited) return;
+  if (call.Either(call.seen() == nullptr || call.saw_success(), !call.saw_success()))
+    call.ClearError();
 }
 
 Reply EndOfWait(Call& call) {

@@ -82,6 +82,9 @@ std::string SumOfFractions(Call& call, const std::string& text, size_t index,
 // Returns the reply of a blocking command that has found nothing. A client that was already waiting
 // is not notified when the key changes its type, so nil is correct in that case too.
 Reply EndOfWait(Call& call);
+// Forgets the type error of the key that a blocking command has just looked at, if the command may
+// have been waiting when the key changed its type. The command then goes on to its next key.
+void MayIgnoreWrongType(Call& call);
 // Checks the time-out of a blocking command, which is given in seconds.
 void CheckTimeout(Call& call, size_t index);
 

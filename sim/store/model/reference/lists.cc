@@ -73,6 +73,7 @@ Reply BlockingPop(Call& call) {
   for (size_t i = 0; i + 1 < call.size(); ++i) {
     List& list = call.Edit<List>(call[i]);
     if (!list.empty()) return Reply::Array(AsBulks(List{call[i], PopOne(list, kSide)}));
+    MayIgnoreWrongType(call);
   }
   return EndOfWait(call);
 }

@@ -53,6 +53,18 @@ CommandView Unwrapped(const CommandView& command) {
   return row == nullptr ? command : CommandView{row->name, words.subspan(1)};
 }
 
+// Returns true if the command is a blocking pop from different keys. If one of them has another
+// type, the effect depends on whether the command has waited.
+bool WaitsForSeveralKeys(const CommandView& command) {
+  if (!command.name.starts_with('b') || command.name.find("pop") == command.name.npos ||
+      command.name == "brpoplpush" || command.args.size() < 3)
+    return false;
+  std::span<const std::string> keys = command.args.first(command.args.size() - 1);
+  if (command.name.ends_with("mpop"))
+    keys = keys.subspan(2, std::min(ToUnsigned(keys[1]).value_or(0), keys.size() - 2));
+  return std::ranges::adjacent_find(keys, std::ranges::not_equal_to()) != keys.end();
+}
+
 }  // namespace
 
 bool operator<(const Possibilities& a, const Possibilities& b) { return a.states < b.states; }
@@ -122,7 +134,7 @@ bool UsesTime(const CommandView& command) {
 bool MayBranch(const CommandView& command) {
   const CommandView called = Unwrapped(command);
   if (called.name == "copy" || called.name == "sort") return HasWord(called, 1, {"db", "store"});
-  return called.name == "spop" || UsesTime(called);
+  return called.name == "spop" || UsesTime(called) || WaitsForSeveralKeys(command);
 }
 
 }  // namespace paxosstore::sim::reference

@@ -191,6 +191,7 @@ Reply BlockingZpop(Call& call) {
   for (size_t i = 0; i + 1 < call.size(); ++i) {
     const std::vector<Reply> popped = PopRanked(call, call[i], kHighest, 1).items;
     if (!popped.empty()) return Reply::Array({Reply::Bulk(call[i]), popped[0], popped[1]});
+    MayIgnoreWrongType(call);
   }
   return EndOfWait(call);
 }

@@ -173,6 +173,7 @@ Reply Xread(Call& call) {
     const StreamValue& stream = call.Get<StreamValue>(key);
     const std::vector<Id> ids = IdsAfter(stream, after, count);
     if (!ids.empty()) items.insert(items.end(), {Reply::Bulk(key), EntriesReply(stream, ids)});
+    if (waits) MayIgnoreWrongType(call);
   }
   if (items.empty()) return waits ? EndOfWait(call) : Reply::NullArray();
   return Reply::Keyed(std::move(items));

@@ -59,6 +59,21 @@ TEST(Waiting, TakesAtOnceWhatIsThere) {
   EXPECT_NE(replica.Wait("BLPOP {t}s 0", 3).find("WRONGTYPE"), std::string::npos);
 }
 
+TEST(Waiting, IgnoresAKeyThatChangesItsType) {
+  for (const auto& [wait, add] :
+       {std::pair("BLPOP {t}a {t}b 0", "RPUSH {t}b item"),
+        std::pair("BLMPOP 0 2 {t}a {t}b LEFT", "RPUSH {t}b item"),
+        std::pair("BZPOPMIN {t}a {t}b 0", "ZADD {t}b 1 item"),
+        std::pair("BZMPOP 0 2 {t}a {t}b MIN", "ZADD {t}b 1 item"),
+        std::pair("XREAD BLOCK 0 STREAMS {t}a {t}b $ $", "XADD {t}b 1 f item")}) {
+    PatientReplica replica;
+    const std::string& answer = replica.Wait(wait, 1);
+    replica.Push("SET {t}a v");
+    replica.Push(add);
+    EXPECT_NE(answer.find("item"), std::string::npos) << wait << ": " << answer;
+  }
+}
+
 TEST(Waiting, ServesThoseWhoWaitInTheirOrder) {
   PatientReplica replica;
   const std::string& first = replica.Wait("BLPOP l 0", 1);
