@@ -31,6 +31,13 @@ std::optional<ReplicaIndex> RivalOf(const ObjectLog& log) {
   return group.IndexOf(highest.replica);
 }
 
+// Shortens a long resend interval by up to an eighth, depending on the object. Objects whose
+// messages a full connection has dropped together would otherwise overflow it again in each round.
+Duration WithJitter(Duration interval, const Object& object, const ShardOptions& options) {
+  if (interval < options.resend_after * 4) return interval;
+  return interval - interval / 8 / int64_t{kSlots} * int64_t{SlotOfObject(object.name)};
+}
+
 }  // namespace
 
 void Alarms::Set(Object& object, const ProtocolStep::SetAlarm& set) {
@@ -143,7 +150,10 @@ Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set
     case Wait::Kind::kHedge:
       return members_->health.AnswerTime(object.log().group());
     case Wait::Kind::kAnswer:
-      return BUGGIFY(kResendAtOnce) ? Microseconds(50) : set.wait.mean;
+      if (BUGGIFY(kResendAtOnce)) return Microseconds(50);
+      // A new round of vote recovery discards late replies, so its interval is not shortened.
+      if (set.alarm == Alarm::kRecovery) return set.wait.mean;
+      return WithJitter(set.wait.mean, object, core_->options);
     case Wait::Kind::kThirdVote:
       return unanimity_->Timeout(core_->Now() - object.host.proposed_at);
     case Wait::Kind::kBackoff:

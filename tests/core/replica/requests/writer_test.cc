@@ -20,6 +20,20 @@ TEST(Writer, RequestsThatComeTogetherAreOneEntryInTheirOrder) {
   EXPECT_EQ(replica.core.stats.entries_proposed, 1u);
 }
 
+// Resends that leave together would overflow a full connection again in each round.
+TEST(Writer, LateResendsOfDifferentObjectsDoNotCoincide) {
+  ServingReplica replica;
+  replica.Ask("SET a 1");
+  replica.Ask("SET b 1");
+  replica.Run(replica.core.options.resend_after * 4);
+  const uint64_t early = replica.core.stats.resends;
+  for (int ms = 0; ms < 1000 && replica.core.stats.resends == early; ++ms)
+    replica.Run(Milliseconds(1));
+  EXPECT_EQ(replica.core.stats.resends, early + 1);
+  replica.Run(replica.core.options.resend_after);
+  EXPECT_EQ(replica.core.stats.resends, early + 2);
+}
+
 // The keys of an object are elements from the second one on.
 TEST(Writer, AnEntryHasOnlyTheKeysThatChange) {
   ServingReplica replica;
