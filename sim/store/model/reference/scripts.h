@@ -57,12 +57,15 @@ inline constexpr std::string_view kScanScript = R"(
     table.sort(found)
     return found)";
 
-// A Lua script that returns 1 unless the random picks from a collection are always the same. ARGV
-// has the command that counts the elements, and then the command that picks one.
+// A Lua script that returns 1 if random picks from a collection find all its elements, or at least
+// 12. ARGV has the command that counts the elements, and then the command that picks one.
 inline constexpr std::string_view kPicksScript = R"(
-    if (tonumber(redis.pcall(ARGV[1], KEYS[1])) or 0) < 2 then return 1 end
-    local function pick() return cmsgpack.pack(redis.call(ARGV[2], KEYS[1], unpack(ARGV, 3))) end
-    for i = 1, 400 do if pick() ~= pick() then return 1 end end)";
+    local seen, missing = {}, math.min(tonumber(redis.pcall(ARGV[1], KEYS[1])) or 0, 12)
+    for i = 1, 800 do
+      if missing == 0 then return 1 end
+      local pick = cmsgpack.pack(redis.call(ARGV[2], KEYS[1], unpack(ARGV, 3)))
+      if not seen[pick] then seen[pick], missing = true, missing - 1 end
+    end)";
 
 // A random script ends with one of these comments. The first marks a script for Interpret
 // (interpreter.h), and the second one that must fail and have no effect. Its error must contain
