@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/threshold.h"
+#include "sim/store/oracles/probe/engine_costs.h"
 #include "sim/store/oracles/probe/engine_damage.h"
 #include "sim/store/oracles/probe/engine_limits.h"
 #include "sim/store/oracles/probe/engine_probe.h"
@@ -345,6 +346,7 @@ void ProbeEnginesUnderLoad(const SimDirectory::Names& files, const storage::Engi
                            const EngineShadow& shadow, const ShadowContext& context,
                            uint64_t seed) {
   if (seed % 4 == 0) LoadProbe({}, {}, {}, context, seed).RunLightLoad();
+  if (seed % 8 == 1) ProbeEngineCosts(context, seed);
   uint64_t bytes = 0;
   for (const auto& [name, file] : files) bytes += IsEngineFile(name) ? file->platter_size() : 0;
   if (bytes > kInheritedBytesMax) return LoadProbe({}, options, {}, context, seed).Run();
