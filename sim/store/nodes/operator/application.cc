@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +21,30 @@ ORACLE_PROMISE(kClientLibraryName, "the C++ client is truthful",
                "StoreClient executes a command at most once, retries it at other nodes, and "
                "reports its outcome correctly.");
 
+// Calls `use` with a local port that answers one connection with `replies`, whatever it is asked.
+void WithFixedReplies(OperatorDesk& desk, const std::string& replies,
+                      absl::FunctionRef<void(uint16_t port)> use) {
+  std::optional<uint16_t> port;
+  bool is_needed = true, has_ended = false;
+  const std::unique_ptr<Thread> server = desk.system().StartThread([&] {
+    const std::unique_ptr<EventLoop> loop = desk.system().NewLoop();
+    std::unique_ptr<Listener> listener = loop->streams().Listen("0.0.0.0", 0).value();
+    port = listener->port();
+    std::unique_ptr<Stream> stream;
+    while (is_needed && (stream = listener->TryAccept()) == nullptr) desk.Sleep(Milliseconds(1));
+    listener.reset();
+    for (std::string_view rest = replies; is_needed && !rest.empty(); desk.Sleep(Milliseconds(1)))
+      rest.remove_prefix(stream->TryWrite(rest).value_or(rest.size()));
+    desk.WaitUntil([&] { return !is_needed; }, paxsim::kForever);
+    has_ended = true;
+  });
+  desk.WaitUntil([&] { return port.has_value(); }, paxsim::kForever);
+  use(*port);
+  is_needed = false;
+  // A fiber that is blocked in the thread's destructor could not be unwound.
+  desk.WaitUntil([&] { return has_ended; }, paxsim::kForever);
+}
+
 // Each request increments a field of its own in one hash, so the field counts its executions.
 class Application {
  public:
@@ -28,6 +53,8 @@ class Application {
 
   void Run() {
     for (int clients = 0; clients < 4; ++clients) RunClient();
+    for (int clients = 0; clients < 2; ++clients) StartAtRefusingNode();
+    SendToDeadPort();
     SendInvalidRequest();
     ReadCounts();
     UseRespClient();
@@ -71,6 +98,42 @@ class Application {
     }
     StoreClient client(system_, options);
     for (int requests = 0; requests < 4 && Increment(client, is_impatient);) ++requests;
+  }
+
+  // The first node of this client refuses the connection or the request, or does not speak RESP.
+  // Real nodes are in these states too briefly for the application to meet them.
+  void StartAtRefusingNode() {
+    constexpr const char* kOfConnection[] = {"-OVERLOADED", "-LOADING",
+                                             "-ERR max number of clients reached", "HTTP/1.1 400"};
+    constexpr const char* kOfRequest[] = {"-OVERLOADED", "-LOADING", "-CLUSTERDOWN", "-MOVED 1 x"};
+    if (!is_calm_ || cluster_.options().server.tls != "off") return;
+    std::string replies;
+    const char* refusal = kOfConnection[random_.Below(std::size(kOfConnection))];
+    if (random_.Below(2) == 0) {
+      replies = absl::StrCat(options_.password.empty() ? ":" : "+OK\r\n:",
+                             StoreClient(system_, options_).next().token, "\r\n");
+      refusal = kOfRequest[random_.Below(std::size(kOfRequest))];
+    }
+    for (int commands = 0; commands < 6; ++commands) absl::StrAppend(&replies, refusal, "\r\n");
+    WithFixedReplies(desk_, replies, [&](uint16_t port) {
+      StoreClientOptions options = options_;
+      options.nodes.insert(options.nodes.begin(), {"127.0.0.1", port});
+      StoreClient client(system_, options);
+      Increment(client, /*is_impatient=*/false);
+    });
+  }
+
+  // A client that reaches no node pauses between its attempts, and knows that nothing was done.
+  void SendToDeadPort() {
+    StoreClientOptions options = options_;
+    options.nodes = {{"127.0.0.1", 1}};
+    options.attempts_max = static_cast<uint32_t>(1 + random_.Below(3));
+    options.pause = Milliseconds(100);
+    const Instant sent = cluster_.now();
+    const Outcome outcome = StoreClient(system_, options).Do({"DEL", key_});
+    const int64_t pauses = (cluster_.now() - sent).ns / options.pause.ns;
+    Require(absl::IsUnavailable(outcome.status()) && pauses + 1 == options.attempts_max,
+            absl::StrCat("after ", pauses, " pauses, a request at a dead port"), outcome);
   }
 
   // Returns true if the request has got its reply.
@@ -138,6 +201,13 @@ class Application {
                 (!IsUndisturbed() && (!outcome.ok() || IsErrorReply(outcome))),
             "an invalid request", outcome);
     is_done_["invalid"] = false;
+    if (!has_wrong_password && !has_wrong_database) return;
+    // A refusal of the connection says nothing about earlier attempts of the request.
+    if (has_wrong_password && random_.Below(2) == 0) options.password.clear();
+    StoreClient successor(system_, options);
+    if (has_wrong_database) successor.Select(99);
+    const Outcome finished = successor.Finish({1, 1}, {{"HINCRBY", key_, "invalid", "1"}});
+    Require(absl::IsUnknown(finished.status()), "Finish on a refused connection", finished);
   }
 
   void ReadCounts() {

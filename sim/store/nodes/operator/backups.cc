@@ -81,8 +81,10 @@ void RestoreBackup(OperatorDesk& desk, const TakenBackup& backup) {
                                     {{kBackupFile, backup.contents}}};
   };
   OperatorDesk::Invocation invalid = restore();
-  invalid.files[kBackupFile] = WithDamage(desk, backup.contents);
-  RequireRefusal(desk, invalid, "a damaged file");
+  for (int files = 0; files < 3; ++files) {
+    invalid.files[kBackupFile] = WithDamage(desk, backup.contents);
+    RequireRefusal(desk, invalid, "a damaged file");
+  }
   invalid.arguments[0] = "backup";
   RequireRefusal(desk, invalid, "the name of an existing file");
   const auto succeeds_despite_fault = [&] {

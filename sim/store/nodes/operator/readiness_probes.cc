@@ -57,6 +57,12 @@ void ProbeReadinessMeanwhile(OperatorDesk& desk, NodeId node) {
     for (const int64_t pause_ms : {2, 10, 50}) {
       desk.Sleep(Milliseconds(pause_ms));
       ProbeReadiness(desk, node);
+      // A node that starts or stops must also survive the queries that /stopz sends to all nodes.
+      if (const uint64_t way = desk.Draw("operator's early health check").Below(6); way < 2) {
+        const std::string address =
+            desk.cluster().addresses().AddressOf(way == 0 ? node : NodeId(1));
+        if (!address.empty()) HttpGet(desk, {address, kMetricsPort}, "/stopz");
+      }
     }
   });
 }
