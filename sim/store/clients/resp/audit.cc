@@ -143,6 +143,7 @@ void RunAudit(RespClient& client) {
                {"a stalled peer", AuditStalledPeer, 8, has_peers},
                {"a lost majority", AuditLostMajority,
                 cluster.settings().in_flight_max > 0 ? 3u : 7u, has_peers},
+               {"an interrupted command", AuditInterruptedCommand, 6, has_peers},
                {"a stop", AuditStop, 6}};
   for (const auto& part : parts) {
     if (client.Details().Below(part.one_run_in) + 1 != part.one_run_in || !part.applies) continue;

@@ -62,13 +62,14 @@ class Auditor {
 };
 
 // The parts of the audit, by their files.
-void AuditStatistics(Auditor& audit);    // audit_statistics.cc
-void AuditKeys(Auditor& audit);          // audit_keys.cc
-void AuditSyntax(Auditor& audit);        // audit_syntax.cc
-void AuditLostMajority(Auditor& audit);  // audit_outages.cc
-void AuditStalledPeer(Auditor& audit);   // audit_outages.cc
-void AuditStop(Auditor& audit);          // audit_outages.cc
-void AuditAdmission(Auditor& audit);     // audit_limits.cc, like all below
+void AuditStatistics(Auditor& audit);          // audit_statistics.cc
+void AuditKeys(Auditor& audit);                // audit_keys.cc
+void AuditInterruptedCommand(Auditor& audit);  // audit_keys.cc
+void AuditSyntax(Auditor& audit);              // audit_syntax.cc
+void AuditLostMajority(Auditor& audit);        // audit_outages.cc
+void AuditStalledPeer(Auditor& audit);         // audit_outages.cc
+void AuditStop(Auditor& audit);                // audit_outages.cc
+void AuditAdmission(Auditor& audit);           // audit_limits.cc, like all below
 void AuditClientLimit(Auditor& audit);
 void AuditIdleTimeout(Auditor& audit);
 void AuditLoginBudget(Auditor& audit);

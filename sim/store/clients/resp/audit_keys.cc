@@ -13,12 +13,47 @@ namespace {
 using absl::StrCat;
 using AuditedNames = std::multiset<std::string>;
 
+// An Outage pauses all peers after a delay, and resumes them when a request has failed.
+class Outage {
+ public:
+  Outage(Auditor* audit, Duration delay) : audit_(*audit) {
+    timer_ = audit_.client.After(delay, [this] { SignalPeers(RespClients::Signal::kPause); });
+  }
+  ~Outage() { audit_.client.shared().context.loop->Cancel(timer_); }
+
+  Answer AskOnce(const Query& query) {
+    const Answer answer = audit_.main.Exchange({query}, audit_.patiently)[0];
+    if (!answer.ok() && is_paused_) SignalPeers(RespClients::Signal::kResume);
+    return answer;
+  }
+
+  model::Reply AskUntilDone(const Query& query) {
+    for (int attempt = 0; attempt < 8; ++attempt) {
+      if (const Answer answer = AskOnce(query); answer.ok()) return answer.reply;
+      audit_.client.Sleep(Milliseconds(500));
+    }
+    throw Undecided{"a replica has refused a request, or has timed out"};
+  }
+
+ private:
+  void SignalPeers(RespClients::Signal signal) {
+    is_paused_ = signal == RespClients::Signal::kPause;
+    for (const NodeId peer : audit_.peers) audit_.client.shared().context.signal(peer, signal);
+  }
+
+  Auditor& audit_;
+  TimerId timer_;
+  bool is_paused_ = false;
+};
+
 // Sends KEYS, or all calls of a SCAN or HSCAN, and requires exactly the names `expected`.
-void RequireListing(Auditor& audit, Words words, const AuditedNames& expected) {
+void RequireListing(Auditor& audit, Words words, const AuditedNames& expected,
+                    Outage* outage = nullptr) {
   const size_t step = words[0] == "HSCAN" ? 2 : 1;  // This is also the index of the cursor.
   AuditedNames found;
   for (std::set<std::string> cursors; cursors.insert(words[step]).second;) {
-    model::Reply page = audit.Ask({words, words[0] == "KEYS" ? "*" : "*2"});
+    const Query query = {words, words[0] == "KEYS" ? "*" : "*2"};
+    model::Reply page = outage == nullptr ? audit.Ask(query) : outage->AskUntilDone(query);
     if (words[0] != "KEYS") {
       words[step] = page.items[0].text;
       page = model::Reply(page.items[1]);
@@ -140,6 +175,28 @@ void AuditKeys(Auditor& audit) {
   for (AuditedDatabase& database : databases) database.Fill(audit);
   for (const AuditedDatabase& database : databases) database.Check(audit, members.size() <= 3);
   CheckLookupCounts(audit, members);
+}
+
+// Takes the majority away in the middle of a command that needs many requests. The command may
+// fail, but must neither return a part of its result, nor call a partial effect "not done".
+void AuditInterruptedCommand(Auditor& audit) {
+  audit.Ask({{"FLUSHALL"}, "+OK"});
+  AuditedDatabase database = {audit.settings.is_upgraded && audit.random.Below(3) == 1 ? "1" : "0"};
+  database.Fill(audit);
+  const Words listings[] = {{"KEYS", "*"}, {"SCAN", "0", "COUNT", "100"}};
+  const Words& listing = listings[audit.random.Below(2)];
+  const Instant began = audit.client.now();
+  RequireListing(audit, listing, database.all);
+  Outage outage(&audit, audit.random.Between({}, audit.client.now() - began));
+  if (audit.random.Below(2) == 1) {
+    Words removal = {"DEL", "resp:none"};
+    removal.insert(removal.end(), database.all.begin(), database.all.end());
+    const Words removals[] = {removal, {"FLUSHDB"}, {"FLUSHALL"}};
+    const Answer answer = outage.AskOnce({removals[audit.random.Below(3)], "+OK|:"});
+    if (answer.fate == Fate::kUnknown) return;
+    if (answer.ok()) database.all.clear();
+  }
+  RequireListing(audit, listing, database.all, &outage);
 }
 
 }  // namespace paxosstore::sim::resp
