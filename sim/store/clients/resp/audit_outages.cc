@@ -150,6 +150,14 @@ void StopUnderLoad(Auditor& audit) {
 // Checks that a paused peer delays publishers and subscribers only once. When it resumes, it must
 // learn the subscriber counts, and deliver the missed messages or disconnect its subscribers.
 void AuditStalledPeer(Auditor& audit) {
+  // With these thresholds, the node must drop messages that the paused peer has not received.
+  const bool must_drop = audit.random.Below(3) == 1;
+  if (must_drop) {
+    const auto lower = audit.client.shared().context.lower_threshold;
+    for (const char* name : {"RelayWindowBytes", "RelaySegmentBytes"}) lower(name, 256);
+    audit.random.Below(2) == 0 ? lower("RelayKeptBytes", 256)
+                               : lower("RelayKeptAge", Milliseconds(250).ns);
+  }
   const NodeId peer = audit.peers[audit.random.Below(audit.peers.size())];
   Connection &remote = audit.client.Own(peer), &local = audit.Connect();
   const auto received = std::make_shared<int64_t>();
@@ -175,7 +183,11 @@ void AuditStalledPeer(Auditor& audit) {
               usual * 2 + lag + wait * 3 / 4, "a burst");
   RequireTime(audit, change("SUBSCRIBE", 3), wait / 2, wait * 2, "the first SUBSCRIBE");
   RequireTime(audit, change("UNSUBSCRIBE", 1), {}, wait * 9 / 10, "a later UNSUBSCRIBE");
+  change("SUBSCRIBE", 1);
+  change("UNSUBSCRIBE", 1);
+  if (must_drop) audit.client.Sleep(wait);
   audit.Signal(peer, RespClients::Signal::kResume);
+  if (must_drop) audit.AwaitClosed(remote, "a subscriber that has missed messages");
 
   const bool may_close = IS_LOWERED(kRelayKeptBytes) || IS_LOWERED(kRelayKeptAge) ||
                          audit.client.now() - paused_at > Seconds(2);
