@@ -237,7 +237,14 @@ void AuditScriptCache(Auditor& audit) {
     Words& part = was_named || form >= 2 ? named : unnamed;
     if (is_known || form <= 2) part.push_back(sha);
     if (part.size() > 3) part.erase(part.begin());
+    if (audit.random.Below(24) != 1) continue;
+    queries.push_back(queries[0]);
+    named = unnamed = {};
   }
+  // A part keeps its newest script even if that alone exceeds the limit.
+  const std::string large = "return 1" + std::string(padding.size() * 4, '-');
+  queries.push_back({{"SCRIPT", "LOAD", large}, "$"});
+  queries.push_back({{"EVALSHA", model::Sha1Hex(large), "0"}, ":1"});
   audit.Exchange(audit.main, queries);
 }
 

@@ -399,6 +399,9 @@ void ConnectionModel::RunData(const Request& sent) {
   };
   if (timeout == "0" && must_wait()) {
     request.shape = wire_->EndWait(words, request.keys[0]);
+    // A retry of a named pop may still get an element, so a cancellation must not answer nil.
+    if (pops && once.has_value() && (request.shape == "_" || request.shape == "-UNBLOCKED"))
+      request.shape = "-UNBLOCKED not done";
     if (request.shape.empty()) NoteWrite({"rpush"}, request.keys);
   }
   Read();
