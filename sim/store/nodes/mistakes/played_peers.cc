@@ -24,6 +24,14 @@ Hello HelloOfPlayedPeer(const NodeSetup& setup, uint32_t id) {
   return hello;
 }
 
+// Returns the Hello of a node with an unused id, and an unused port on the operator's machine.
+Hello HelloOfNewNode(VisitContext& visit) {
+  Hello hello = HelloOfPlayedPeer(visit.setup, ++visit.last_id);
+  hello.place.host = visit.desk.cluster().addresses().AddressOf(visit.desk.machine());
+  hello.place.peer_port = 10'000 + visit.last_id;
+  return hello;
+}
+
 // Performs the dialler's side of a handshake, and returns the node's last Hello.
 std::optional<Hello> GreetAsDialler(const NodeSetup& setup, RawConnection& link, Hello mine,
                                     bool knows_key = true) {
@@ -121,22 +129,21 @@ std::string CompareConnectionCounters(VisitContext& visit, RandomStream random) 
 }
 
 std::string ExchangeSightings(VisitContext& visit, RandomStream random) {
-  const std::string host = visit.desk.cluster().addresses().AddressOf(visit.desk.machine());
-  const auto new_port = [&] { return static_cast<uint16_t>(10'000 + ++visit.last_id); };
+  const uint16_t protocol = random.Below(2) == 0 ? kProtocolVersion : kOldestProtocolVersion;
   std::deque<RawConnection> to_node, from_node;
   std::vector<Sighting> peers;
   while (peers.size() < 2) {
-    const uint16_t port = new_port();
-    Hello mine = HelloOfPlayedPeer(visit.setup, port);
-    mine.place = {host, port, 99};
-    peers.push_back({mine.node, host, port});
-    from_node.emplace_back(visit.loop.get(), port);
+    Hello mine = HelloOfNewNode(visit);
+    mine.speaks_upto = protocol;
+    peers.push_back({mine.node, mine.place.host, mine.place.peer_port});
+    from_node.emplace_back(visit.loop.get(), static_cast<uint16_t>(mine.place.peer_port));
     to_node.emplace_back(visit.loop.get(), Endpoint{visit.address, kPeerPort});
     GreetAsDialler(visit.setup, to_node.back(), mine);
     if (!GreetAsListener(visit.setup, from_node.back(), mine)) return "it does not dial a new node";
   }
   // The first peer reports a new address of node 2, and perhaps a second process of the other peer.
-  const uint16_t moved_port = new_port();
+  const std::string& host = peers[1].host;
+  const auto moved_port = static_cast<uint16_t>(HelloOfNewNode(visit).place.peer_port);
   RawConnection moved(visit.loop.get(), moved_port);
   const bool has_twin = random.Below(2) == 1;
   FrameWriter writer;
@@ -151,6 +158,8 @@ std::string ExchangeSightings(VisitContext& visit, RandomStream random) {
   if (from_node.front().AwaitEnd()) return "it disconnects from a new node";
   bool is_passed_on = false;
   for (RawConnection& link : from_node) {
+    if (link.received.size() >= kFrameHeaderBytes && link.received[4] != protocol)
+      return "it does not use the newest protocol that both sides know";
     while (const auto packet = AwaitPacket(link, {})) is_passed_on |= packet->sightings == peers;
   }
   if (!is_passed_on) return "it does not pass the addresses of its peers on";
@@ -158,6 +167,37 @@ std::string ExchangeSightings(VisitContext& visit, RandomStream random) {
     return "its metric duplicate_nodes is wrong";
   to_node.pop_front();
   return from_node.front().AwaitEnd() ? "" : "it stays connected to a non-member that has left";
+}
+
+std::string MisleadDialler(VisitContext& visit, RandomStream random) {
+  constexpr void (*kFlaws[])(Hello&) = {
+      [](Hello& hello) { ++hello.cluster; },
+      [](Hello& hello) { hello.node = NodeId(2); },
+      [](Hello& hello) { hello.shard = ShardId(1); },
+      [](Hello& hello) { hello.reads_upto = kOldestPeerDataFormat - 1; },
+      [](Hello& hello) { hello.refusal = "\a"; },
+      [](Hello& hello) { hello.place.host = "10.9.9.9"; }};
+  const Hello right = HelloOfNewNode(visit);
+  const Instant start = visit.desk.cluster().now();
+  RawConnection to_node(visit.loop.get(), {visit.address, kPeerPort});
+  for (int attempt = 0; attempt < 5; ++attempt) {
+    RawConnection link(visit.loop.get(), static_cast<uint16_t>(right.place.peer_port));
+    if (attempt == 0) GreetAsDialler(visit.setup, to_node, right);
+    std::string heartbeat(kFrameHeaderBytes, '\0');
+    SealFrame(heartbeat, 0, kHelloProtocolVersion);
+    to_node.Send(heartbeat);
+    if (!link.Await([&] { return !link.received.empty(); }, kReactsWithin * 2))
+      return "it does not dial again after a failed handshake";
+    Hello mine = right;
+    const uint64_t flaw = random.Below(std::size(kFlaws) + 1);
+    flaw < std::size(kFlaws) ? kFlaws[flaw](mine) : link.Send(heartbeat);
+    GreetAsListener(visit.setup, link, mine);
+    if (!link.AwaitEnd()) return absl::StrCat("it trusts a listener with flaw number ", flaw);
+  }
+  // The first delay is at least 5 ms, and this bound doubles with each attempt.
+  return visit.desk.cluster().now() - start < Milliseconds(70)
+             ? "it dials again without backing off"
+             : "";
 }
 
 std::string AnnounceClusterState(VisitContext& visit, RandomStream random) {

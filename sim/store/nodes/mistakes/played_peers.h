@@ -40,6 +40,10 @@ std::string CompareConnectionCounters(VisitContext& visit, RandomStream random);
 // no TLS for them.
 std::string ExchangeSightings(VisitContext& visit, RandomStream random);
 
+// Connects as a new node, and answers the node's own connections wrongly. The node must close each
+// of them, and dial again after growing delays. REQUIRES: the same as for ExchangeSightings.
+std::string MisleadDialler(VisitContext& visit, RandomStream random);
+
 // Announces random bootstrap ids, declarations and data formats, as members and as another node.
 // REQUIRES: the node admits remote peers without TLS, and its cluster has three or five members.
 std::string AnnounceClusterState(VisitContext& visit, RandomStream random);

@@ -185,8 +185,10 @@ struct Strangers : VisitContext {
     RawConnection link(loop.get(), {address, kClientPort});
     const uint64_t kind = random.Below(4);
     if (kind == 3) {
-      link.Send(greeting + greeting + std::string{kData, 0, 6} + "QUIT\r\n");
-      const std::string end = "+OK\r\n" + std::string{kTlsAlertRecord, 0, 0};
+      const std::string closure = {kTlsAlertRecord, 0, 0};
+      const bool quits = random.Below(2) == 0;
+      link.Send(greeting + greeting + (quits ? std::string{kData, 0, 6} + "QUIT\r\n" : closure));
+      const std::string end = quits ? "+OK\r\n" + closure : closure;
       return link.AwaitEnd() && link.received.ends_with(end) ? "" : "it does not end a TLS session";
     }
     if (kind == 0) {
@@ -255,6 +257,7 @@ void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& se
       setup.members.size() > 1 && (setup.accepts_unproven || !setup.keys.empty());
   if (admits_peers && setup.peer_tls == "off") {
     visit(ExchangeSightings, 1);
+    visit(MisleadDialler, 1);
     if (setup.accepts_unproven) visit(&Strangers::ComeBack, 1);
     visit(&Strangers::AnswerDialler, 1);
   }
