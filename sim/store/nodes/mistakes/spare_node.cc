@@ -28,6 +28,21 @@ ORACLE_PROMISE(
     "paxosstored accepts each valid configuration and data directory, makes that directory "
     "private, and refuses any other with the cause and the documented exit code.");
 
+// A node on a new and healthy disk logs none of these.
+constexpr const char* kReportsOfTrouble[] = {"is full",
+                                             "free space again",
+                                             "no room for",
+                                             "is too slow",
+                                             "has caught up",
+                                             "damaged file",
+                                             "missing or stale",
+                                             "has lost data",
+                                             "missing or empty",
+                                             "other users may",
+                                             "cannot upgrade",
+                                             "tries again",
+                                             "waiting to be added"};
+
 using SchemaField = google::protobuf::FieldDescriptor;
 using SettingPath = std::vector<const SchemaField*>;
 
@@ -218,6 +233,8 @@ class SpareNode {
     const std::string log = Finish(0).errors;
     Require(!absl::StrContains(log, '\a'), "the node logs a stranger's control characters");
     Require(!is_idle || absl::StrContains(log, " stopped\n"), "an idle node does not stop cleanly");
+    for (const char* words : kReportsOfTrouble)
+      Require(!absl::StrContains(log, words), absl::StrCat("the node logs without cause: ", words));
     FileTree left = machine_->ReadTree(kDataDirectory);
     Require(left["IDENTITY"].starts_with(IdentityOfSetup(setup_)) && left.contains("STARTED"),
             "IDENTITY or STARTED is wrong: " + left["IDENTITY"]);

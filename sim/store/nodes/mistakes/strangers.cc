@@ -13,6 +13,7 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
 #include "core/wire/codec.h"
@@ -204,6 +205,22 @@ struct Strangers : VisitContext {
     return link.AwaitEnd() ? "" : "it tolerates misplaced or endless TLS records";
   }
 
+  // Only a single node has heard from all members, and so may upgrade its data format.
+  std::string ReadInfo(RandomStream) {
+    if (setup.client_tls == "required" || !machine.serves()) return "";
+    RawConnection link(loop.get(), {address, kClientPort});
+    link.Send("INFO server\r\nQUIT\r\n");
+    link.AwaitEnd();
+    std::set<uint32_t> others(setup.members.begin(), setup.members.end());
+    others.erase(1);
+    const std::string lines = absl::StrCat(
+        "\ndata_format:", others.empty() ? storage::kDataFormat : storage::kOldestDataFormat,
+        "\r\nnewest_data_format:", storage::kDataFormat,
+        "\r\nnewest_data_format_awaits:", absl::StrJoin(others, ","), "\r\n");
+    return absl::StrContains(link.received, lines) ? ""
+                                                   : "its INFO lacks " + absl::CHexEscape(lines);
+  }
+
   std::string StaySilent(RandomStream random) {
     const bool tries_tls = setup.client_tls != "off" && machine.serves();
     RawConnection peer(loop.get(), {address, kPeerPort}), http(loop.get(), {address, kMetricsPort});
@@ -266,6 +283,7 @@ void VisitAsStrangers(OperatorDesk& desk, Computer& machine, const NodeSetup& se
   if (admits_peers && setup.peer_tls != "required" && setup.members.size() <= 5)
     visit(AnnounceClusterState, 1);
   visit(&Strangers::AskHttp, 3);
+  visit(&Strangers::ReadInfo, 1);
   visit(&Strangers::BreakTls, 2);
   // Long silences are rare, because the cluster's heartbeats make them expensive.
   if (random.Below(setup.client_tls == "off" ? 32 : 5) == 1) visit(&Strangers::StaySilent, 1);
