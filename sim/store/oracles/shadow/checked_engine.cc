@@ -1,12 +1,14 @@
 #include "sim/store/oracles/shadow/checked_engine.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "core/base/status_macros.h"
+#include "core/elements/double_buffered_engine.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -19,6 +21,27 @@ bool HasRequestedSize(const StorageEngine::Changes& piece, size_t bytes_max) {
     bytes += change.name.size() + (change.value.has_value() ? change.value->size() : 0);
   }
   return piece.finished || bytes >= bytes_max / 2;
+}
+
+// Returns true if a replica would list each object of `engine` once, with the entry of its newer
+// copy. A replica rarely lists its objects while one of them has two copies.
+bool ListsNewerCopies(StorageEngine* engine) {
+  std::map<std::string, EntryId> expected;
+  engine->Visit({}, SIZE_MAX, [&](std::string_view name, EntryId applied) {
+    EntryId& newest = expected[std::string(ObjectStoredAs(name))];
+    newest = std::max(newest, applied);
+  });
+  constexpr size_t kPageObjects = 2;
+  const DoubleBufferedEngine copies(engine);
+  std::vector<std::pair<const std::string, EntryId>> listed;
+  for (size_t asked = 0; asked == listed.size() && asked <= expected.size();
+       asked += kPageObjects) {
+    const std::string after = listed.empty() ? "" : listed.back().first;
+    copies.Visit(after, kPageObjects, [&](std::string_view object, EntryId applied) {
+      listed.emplace_back(object, applied);
+    });
+  }
+  return std::ranges::equal(listed, expected);
 }
 
 }  // namespace
@@ -70,6 +93,10 @@ absl::Status CheckedEngine::Apply(std::string_view object, EntryId entry,
   if (before != EntryId() && names_its_changes && engine_->ChangesKnownSince(object) >= entry)
     Expected(object).Fail("the changes of entry " + ToString(entry) + " are forgotten at once");
   shadow_->Change(object, {entry, {}}, batch);
+  const bool has_alternate = ObjectStoredAs(object) != object;
+  if (has_alternate && (before == EntryId() || entry.value() % 64 == 0) &&
+      !ListsNewerCopies(engine_))
+    Expected(object).Fail("the list of objects is wrong while this copy exists");
   if (hooks_.after_apply) hooks_.after_apply(object, batch);
   return absl::OkStatus();
 }
