@@ -9,6 +9,7 @@
 // - It does not report that its data is complete while it asks others for elements.
 // - Its statistics name the recovering objects that anti-entropy has passed, and the nodes
 //   whose answers it needs to rejoin.
+// - It deletes no damaged file while it still lacks votes or elements that it lacked at its start.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -172,6 +173,64 @@ class NamedRecoveries final : public Oracle {
   PerReplica<uint64_t> rejoin_rounds_;
 };
 STORE_ORACLE_PART(NamedRecoveries, "repair is complete");
+
+// A replica empties its quarantine in a step of anti-entropy, so this oracle checks at each digest.
+class KeptQuarantine final : public Oracle {
+ public:
+  static constexpr Needs kNeeds = Needs::kShards;
+  using Oracle::Oracle;
+
+  void OnOpened(ObservedReplica& self) override {
+    Losses& losses = losses_[self] = {DamagedFilesOf(self), {}};
+    if (self.shard() == nullptr || self.IsUnharmed()) return;
+    self.entries().Visit("", SIZE_MAX, [&](const EntryStore::Summary& one) {
+      if (IsMissing(self, one, one.chosen)) losses.objects.emplace(one.object, one.chosen);
+    });
+  }
+
+  void OnSend(const Hop& hop, const Message& message) override {
+    if (!std::holds_alternative<VersionDigest>(message.body)) return;
+    const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
+    Losses& losses = losses_[self];
+    if (self.shard() == nullptr) return;
+    std::erase_if(losses.objects, [&](const auto& lost) {
+      const auto now = self.entries().SummaryOf(lost.first);
+      return !now.has_value() || !IsMissing(self, *now, lost.second);
+    });
+    if (losses.objects.empty()) return;
+    const std::set<std::string> before = std::exchange(losses.files, DamagedFilesOf(self));
+    if (!std::ranges::includes(losses.files, before))
+      Fail(self, "deletes a damaged file before it has restored " + losses.objects.begin()->first);
+  }
+
+ private:
+  struct Losses {
+    std::set<std::string> files;
+    // The objects that have been incomplete since the start, with their versions at that time.
+    std::map<std::string, EntryId> objects;
+  };
+
+  static std::set<std::string> DamagedFilesOf(const ObservedReplica& self) {
+    std::set<std::string> files;
+    for (const auto& [name, file] : self.disk().directory().cached()) {
+      if (name.starts_with("damaged-")) files.insert(name);
+    }
+    return files;
+  }
+
+  // The log alone does not show the state of an object whose entry is pending, or that has none.
+  static bool IsMissing(const ObservedReplica& self, const EntryStore::Summary& now,
+                        EntryId version) {
+    if (now.pending || version == EntryId() || now.chosen != version ||
+        !self.shard()->configuration().Holds(self.node(), std::string(now.object)))
+      return false;
+    return now.recovering ||
+           (now.elements != Value::Elements::kNone && self.engine().Applied(now.object) < version);
+  }
+
+  PerReplica<Losses> losses_;
+};
+STORE_ORACLE_PART(KeptQuarantine, "repair is complete");
 
 }  // namespace
 }  // namespace paxosstore::sim
