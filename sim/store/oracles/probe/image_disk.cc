@@ -113,13 +113,16 @@ class ImageDisk::OpenFile : public File {
     file_->Read(offset, length, out);
     return disk_->faults_.on_read != nullptr ? disk_->faults_.on_read(out) : absl::OkStatus();
   }
+  // The read takes longer than any number of writes, so the file may be reused or closed meanwhile.
   void ReadAsync(uint64_t offset, uint64_t length, ReadDone done) override {
-    std::string bytes;
-    file_->Read(offset, length, &bytes);
-    Complete(executor_, alive_,
-             [bytes = std::move(bytes), done = std::move(done)](const absl::Status&) mutable {
-               std::move(done)(std::move(bytes));
-             });
+    auto read = [this, watch = std::weak_ptr<char>(alive_), offset, length,
+                 done = std::move(done)]() mutable {
+      if (watch.expired()) return;
+      std::string bytes;
+      file_->Read(offset, length, &bytes);
+      std::move(done)(std::move(bytes));
+    };
+    executor_->After(Microseconds(1), std::move(read));
   }
   absl::StatusOr<uint64_t> Size() const override { return file_->size(); }
   absl::Status Truncate(uint64_t size) override {

@@ -90,7 +90,6 @@ class LogProbe {
     log_->Barrier([status](const absl::Status& durable) { *status = durable; });
     recovery_->RunFor(idle);
     CHECK_MSG(status->ok(), "the log does not sync: " + status->ToString());
-    if (open_reads_ > 0) Fail("a read is never answered");
   }
 
   // A read may fail only if the cleaner frees its segment meanwhile.
@@ -148,6 +147,8 @@ class LogProbe {
         bytes += ChangeRandomObject();
       Sync();
     }
+    Sync(Milliseconds(1));
+    if (open_reads_ > 0) Fail("a read is never answered");
   }
 
   // Returns a copy of the files in which the record with `text` is damaged. Returns nullopt if its
@@ -365,6 +366,7 @@ class LogProbe {
       Fail("the file `memory` does not record the loss of an object");
     if (is_scrubbed && !FindEndOfLog(recovery_->image(), /*hints=*/false).ok())
       Fail("a start finds damage that has been repaired");
+    if (is_scrubbed && log_->quarantine().files.empty()) Fail("a damaged file is not kept");
     if (log_->HeldEntries(kNeighbour) != intact) Fail("a repair drops intact entries");
   }
 
