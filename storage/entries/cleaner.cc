@@ -70,7 +70,16 @@ bool Cleaner::IsRemovingDamage() const {
          log_->segments().front().number <= damaged_;
 }
 
+void Cleaner::CheckSuspects() {
+  for (const LiveSegment& segment : log_->segments()) {
+    if (suspects_.contains(segment.number) && segment.slot.damaged && !hints_->HasHint(segment))
+      damaged_ = std::max(damaged_, segment.number);
+  }
+  suspects_.clear();
+}
+
 void Cleaner::Step() {
+  if (!suspects_.empty()) CheckSuspects();
   if (IsRemovingDamage()) log_->CloseSegment(damaged_);
   const uint64_t earned = kBytesPerByte * std::exchange(appended_, 0);
   const uint64_t step = earned > kStepBytes ? earned : kStepBytes.value();
@@ -155,7 +164,7 @@ absl::Status Cleaner::CopyByObject() {
   SOMETIMES(kCleanerMended);
   const SegmentNumber segment = log_->segments().front().number;
   DECISION(kWholeNode, "cleans the damaged log segment {} object by object", segment);
-  NoteDamage(segment);
+  damaged_ = std::max(damaged_, segment);
   const auto is_in_segment = [&](const KeptEntry& kept) { return kept.at.segment == segment; };
   for (uint64_t i = 0; i < directory_->size(); ++i) {
     Directory::Object& object = directory_->object(i);

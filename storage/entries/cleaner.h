@@ -7,13 +7,14 @@
 // for each written byte on average.
 //
 // It works only in proportion to what callers write. An idle store does nothing. The exception is a
-// damaged segment: a start that reads it gives up all votes, so the cleaner frees it without delay.
+// damaged segment without a hint: a start would read it and give up all votes, so the cleaner frees
+// it without delay.
 #ifndef PAXOSSTORE_STORAGE_ENTRIES_CLEANER_H_
 #define PAXOSSTORE_STORAGE_ENTRIES_CLEANER_H_
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -49,12 +50,16 @@ class Cleaner {
   // Does some work if there is any. Call it when something has become durable.
   void Step();
   void StepSoon();
-  // Makes the next steps free `segment` and all older ones, if the store repairs itself.
-  void NoteDamage(SegmentNumber segment) const { damaged_ = std::max(damaged_, segment); }
+  // Reports that a read of `segment` may have found damage. If so, and if the segment has no hint,
+  // the next steps free it and all older ones. Does nothing unless the store repairs itself.
+  void NoteDamage(SegmentNumber segment) const {
+    if (options_.repair && segment > damaged_) suspects_.insert(segment);
+  }
 
  private:
   uint64_t OwedMax() const;
   bool Wanted() const;
+  void CheckSuspects();
   bool IsRemovingDamage() const;
   bool FreeIfDone();
   void FinishSegment();
@@ -80,8 +85,10 @@ class Cleaner {
   bool short_of_room_ = false;
   uint64_t owed_ = 0;      // bytes of segments that it may still read
   uint64_t appended_ = 0;  // by callers, since the last step
-  // The newest segment that is known to be damaged. It is mutable because reads find damage.
-  mutable SegmentNumber damaged_;
+  // The segments that the next step checks for damage. The set is mutable because reads add to it.
+  mutable std::set<SegmentNumber> suspects_;
+  // The newest damaged segment that has to be freed.
+  SegmentNumber damaged_;
   // About the oldest segment while it is being cleaned.
   std::optional<SegmentReader> reader_;
   uint64_t offset_ = kFirstGroupAt;

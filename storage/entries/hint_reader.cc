@@ -85,6 +85,18 @@ bool ForEachEntry(const HintHeader& hint, const Blocks& blocks, const Directory&
 
 }  // namespace
 
+bool HasUsableHint(Disk* disk, const LiveSegment& segment) {
+  const Slot& slot = segment.slot;
+  std::string bytes;
+  if (slot.salvaged_bytes > 0 || !slot.file->ReadAt(0, kFirstGroupAt, &bytes).ok() ||
+      !DecodeSlotHeader(bytes).has_value())
+    return false;
+  const auto file = disk->Open(HintName(slot.number), OpenMode::kExisting);
+  if (!file.ok() || !(*file)->ReadAt(0, kHintHeaderBytes, &bytes).ok()) return false;
+  const std::optional<HintHeader> hint = DecodeHintHeader(bytes);
+  return hint.has_value() && hint->segment == segment.number && EndsAsHinted(*hint, slot);
+}
+
 std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const SegmentHeader& segment,
                                                  Sequence last) {
   const std::optional<std::string> bytes = ReadWhole(disk_, slot);

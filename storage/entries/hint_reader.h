@@ -33,6 +33,9 @@ class HintReader {
   bool misled_ = false;
 };
 
+// Returns true if a start would read a hint instead of `segment`. Checks only the headers of both.
+bool HasUsableHint(Disk* disk, const LiveSegment& segment);
+
 }  // namespace paxosstore::storage
 
 #endif  // PAXOSSTORE_STORAGE_ENTRIES_HINT_READER_H_

@@ -9,6 +9,7 @@
 #include "core/base/status_macros.h"
 #include "core/base/threshold.h"
 #include "storage/entries/hint_format.h"
+#include "storage/entries/hint_reader.h"
 #include "storage/entries/replay.h"
 
 namespace paxosstore::storage {
@@ -139,6 +140,10 @@ HintDraft& HintWriter::DraftOf(SegmentNumber segment) {
   return drafts_.try_emplace(segment, directory_, segment, options_.zero_chunk_bytes).first->second;
 }
 
+bool HintWriter::HasHint(const LiveSegment& segment) const {
+  return options_.hints && done_.contains(segment.number) && HasUsableHint(disk_, segment);
+}
+
 void HintWriter::Step() {
   if (owed_ == 0 || log_->failed()) return;
   const SegmentNumber oldest = log_->segments().front().number;
@@ -147,8 +152,11 @@ void HintWriter::Step() {
   if (hint_ == nullptr) BeginNext();
   if (hint_ == nullptr || hint_->file != nullptr) return;
   const absl::Status read = ReadSome();
-  if (absl::IsDataLoss(read) && hint_->offset < hint_->end)
+  if (absl::IsDataLoss(read) && hint_->offset < hint_->end) {
     damaged_ = std::max(damaged_, hint_->header.segment);
+    std::ranges::find(log_->segments(), hint_->header.segment, &LiveSegment::number)->slot.damaged =
+        true;
+  }
   if (!read.ok()) Finish();
 }
 

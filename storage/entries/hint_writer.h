@@ -86,6 +86,8 @@ class HintWriter {
   void CopyDeferred(Directory::Object& object);
   // Does some work if there is any. Call it when something has become durable.
   void Step();
+  // Returns true if a start would not read `segment`.
+  bool HasHint(const LiveSegment& segment) const;
   // Returns the newest segment in which the writer has found damage, or 0.
   SegmentNumber damaged() const { return damaged_; }
 

@@ -377,7 +377,8 @@ void LogEntryStore::Mend(Directory::Object& object) {
 
 void LogEntryStore::ReplaceDamaged(Directory::Object& object, const LogState& state) {
   const ObjectLogState old = object.state();
-  cleaner_.NoteDamage(std::max(old.chosen_value.at.segment, old.accepted_value.at.segment));
+  cleaner_.NoteDamage(old.chosen_value.at.segment);
+  cleaner_.NoteDamage(old.accepted_value.at.segment);
   Restate(object, state, Done());
 }
 

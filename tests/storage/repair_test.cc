@@ -32,10 +32,38 @@ TEST(Repair, ALogOpensThoughItsSegmentHeaderWasNeverWritten) {
   EXPECT_TRUE(machine.store().Load("k")->recovering);
 }
 
+// Damages the value "rotten" of the object "k", and lets the store find that.
+void DamageAndScrub(Machine& machine) {
+  for (const std::string& name : machine.disk().DurableNames()) {
+    const size_t at = machine.disk().DurableContents(name, 0, UINT32_MAX)->find("rotten");
+    if (at == std::string::npos) continue;
+    ASSERT_EQ(machine.disk().FlipBit(name, at, 0), absl::OkStatus());
+  }
+  machine.store().SetHooks({[](std::string_view) { return std::nullopt; }, [] {}});
+  machine.store().Scrub("k");
+  machine.RunAll();
+}
+
+TEST(Repair, DamageBehindAHintCausesNoCleaning) {
+  Machine machine(1, Repairing());
+  machine.options().garbage_percent_max = 100;
+  ASSERT_EQ(machine.Open(), absl::OkStatus());
+  ASSERT_EQ(machine.WriteDurably(Chosen("k", 1, MakeValue(1, "rotten"))), absl::OkStatus());
+  const ValuePtr value = MakeValue(2, std::string(machine.options().segment_bytes / 8, 'v'));
+  for (int i = 0; i < 20; ++i)
+    ASSERT_EQ(machine.WriteDurably(Chosen(std::to_string(i), 1, value)), absl::OkStatus());
+  machine.RunAll();
+  DamageAndScrub(machine);
+  EXPECT_TRUE(machine.store().quarantine().files.empty());
+  machine.Crash();
+  ASSERT_EQ(machine.Open(), absl::OkStatus());
+  EXPECT_TRUE(machine.store().Load("k")->recovering);
+  EXPECT_FALSE(machine.store().Load("0")->recovering);
+}
+
 TEST(Repair, RepairedDamageCostsNothingAtTheNextStart) {
   Machine machine(1, Repairing());
   ASSERT_EQ(machine.Open(), absl::OkStatus());
-  machine.store().SetHooks({[](std::string_view) { return std::nullopt; }, [] {}});
   ASSERT_EQ(machine.WriteDurably(Chosen("k", 1, MakeValue(1, "rotten"))), absl::OkStatus());
   for (uint64_t i = 1; i <= 3; ++i) {
     const ValuePtr value = MakeElementsValue(i, "v", Value::Elements::kChanged);
@@ -43,13 +71,7 @@ TEST(Repair, RepairedDamageCostsNothingAtTheNextStart) {
   }
   const std::vector<EntryId> held = machine.store().HeldEntries("other");
   machine.RunAll();
-  for (const std::string& name : machine.disk().DurableNames()) {
-    const size_t at = machine.disk().DurableContents(name, 0, UINT32_MAX)->find("rotten");
-    if (at == std::string::npos) continue;
-    ASSERT_EQ(machine.disk().FlipBit(name, at, 0), absl::OkStatus());
-  }
-  machine.store().Scrub("k");
-  machine.RunAll();
+  DamageAndScrub(machine);
   machine.Crash();
   ASSERT_EQ(machine.Open(), absl::OkStatus());
   EXPECT_TRUE(machine.store().Load("k")->recovering);

@@ -103,6 +103,7 @@ constexpr Duration kRepairCheckEvery = Milliseconds(25);
 // This time is allowed in addition to the background rounds, for connections and retries.
 constexpr Duration kRepairSlack = Seconds(5);
 constexpr Duration kLogCleaningMax = Seconds(30);
+constexpr char kDamageStays[] = "a nearly full disk keeps its damaged bytes";
 
 // The objects that are damaged. Nobody uses them after the damage.
 constexpr char kColdString[] = "cold:string";
@@ -151,6 +152,7 @@ class RepairPhase {
   Problem FindUnrepaired();
   Problem FindRecovering();
   Problem FindDamagedLog();
+  bool IsVictimShortOfRoom() { return VictimOf(cold_).entries().ShortOfRoom(); }
   ReplicaHost& VictimOf(const std::string& object) { return world_.HostOf(victim_, object); }
 
   World& world_;
@@ -175,6 +177,14 @@ void RepairPhase::Run() {
   writer_ = holders[(drawn + 1) % holders.size()];
   WriteColdObjects();
   Await(RepairTimeMax(), [&] { return world_.FindDivergence(); });
+  const auto is_other_damaged = [&](NodeId node) {
+    return node != victim_ && !world_.replica(node, cold_).KeepsWrites();
+  };
+  // A nearly full disk keeps its damaged bytes (storage/log/README.md), so the restarts of a later
+  // phase could find damage on a majority.
+  if (spec_.damage == Damage::kLogRot && IsVictimShortOfRoom() &&
+      std::ranges::any_of(world_.nodes(), is_other_damaged))
+    return world_.tally(kRepairEndsName).Exempt(kDamageStays);
   StartLoad();
   const bool had_intact_files = world_.replica(victim_, cold_).KeepsWrites();
   InflictDamage();
@@ -192,7 +202,8 @@ void RepairPhase::Run() {
         [&] { return FindRecovering(); });
   world_.set_on_message(nullptr);
   // Earlier damage may be in places that only a start reads.
-  if (spec_.damage == Damage::kLogRot && had_intact_files)
+  if (spec_.damage == Damage::kLogRot && had_intact_files &&
+      !world_.tally(kRepairEndsName).ExemptIf(IsVictimShortOfRoom(), kDamageStays))
     Await(RepairTimeMax() + kLogCleaningMax, [&] { return FindDamagedLog(); });
   if (spec_.damage != Damage::kMemberChange && spec_.load != Load::kNewKeys) DivergeColdValue();
 }
@@ -461,8 +472,8 @@ RepairPhase::Problem RepairPhase::FindRecovering() {
 
 RepairPhase::Problem RepairPhase::FindDamagedLog() {
   const Aside aside;
-  const auto end =
-      FindEndOfLog(ImageOfPlatters(VictimOf(cold_).disk().directory().durable()), /*hints=*/false);
+  const auto end = FindEndOfLog(ImageOfPlatters(VictimOf(cold_).disk().directory().durable()),
+                                world_.options().store.hints);
   if (end.ok()) return std::nullopt;
   return "a restart of n" + ToString(victim_) + " would still find " + end.status().ToString();
 }

@@ -68,6 +68,7 @@ class LogProbe {
     random_.Below(2) == 0 ? CheckCleaning() : CheckFullDisk();
     salvages || random_.Below(2) == 0 ? CheckFailingDisk() : CheckWrongReads();
     options_.repair = true;
+    options_.hints = false;  // A damaged segment that has a hint may stay.
     Open(recovery_->image());
     CheckScrubbing();
   }
