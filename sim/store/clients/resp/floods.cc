@@ -3,6 +3,7 @@
 #include <string>
 
 #include "absl/strings/str_cat.h"
+#include "core/base/threshold.h"
 #include "sim/store/clients/resp/resp_client.h"
 
 namespace paxosstore::sim::resp {
@@ -26,6 +27,12 @@ Connection* Flood(RespClient& client, NodeId node) {
   // Few floods are large, because each connection costs many events.
   const bool is_large = has_password && client.number() == 1 && random.Below(16) == 1;
   uint64_t open = (is_large ? kUnauthenticatedMax : settings.clients_max) + 8 + random.Below(24);
+  // A node accepts this many connections without a login in half a second, and a faster flood
+  // delays all clients (docs/OPERATIONS.md). So the floods of all clients must fit into
+  // kFloodTimeout.
+  const auto places = THRESHOLD(kPendingLogins, kUnauthenticatedMax);
+  if (places.is_lowered() && settings.clients_max == 0)
+    open = std::min(open, 6 * places.value() / client.spec().clients);
   const Query noise = {{"x"}, has_password ? "-NOAUTH" : "-ERR unknown"};
   const Queries forms[] = {{noise}, {{{"AUTH", "nobody", "x"}, "-WRONGPASS"}}, Queries(40, noise)};
   for (uint64_t i = 0; i < open; ++i) {
