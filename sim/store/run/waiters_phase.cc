@@ -23,16 +23,27 @@ namespace {
 struct QueueCommands {
   const char* add;
   const char* waits[3];
+  const char* never_block[3];  // These are invalid, or read pending entries.
 };
 constexpr QueueCommands kQueueCommands[] = {
-    {"rpush K #", {"blpop K %", "brpop K L %", "blmpop % 2 K L left"}},
-    {"lpush K #", {"brpop K %", "blmove K L:done left right %", "brpoplpush K L:done %"}},
-    {"zadd K # #", {"bzpopmin K %", "bzpopmax K L %", "bzmpop % 1 K min"}},
+    {"rpush K #",
+     {"blpop K %", "brpop K L %", "blmpop % 2 K L left"},
+     {"blmpop % 1 K min", "blmpop % 1 K left count 0", "blpop K -1"}},
+    {"lpush K #",
+     {"brpop K %", "blmove K L:done left right %", "brpoplpush K L:done %"},
+     {"blmove K L x left %", "blmove K L right x %", "brpoplpush K L x"}},
+    {"zadd K # #",
+     {"bzpopmin K %", "bzpopmax K L %", "bzmpop % 1 K min"},
+     {"bzmpop % 1 K left", "bzmpop % 1 K max x", "bzpopmin K 2e9"}},
     {"xadd K # f v",
-     {"xread block & streams K $", "xread block & streams K L $ #", "xread block & streams K #-1"}},
+     {"xread block & streams K $", "xread block & streams K L $ #", "xread block & streams K #-1"},
+     {"xread block & streams K >", "xread block & streams K L # x",
+      "xread block & count x streams K #"}},
     {"xadd K # f v",
      {"xreadgroup group g c# block & streams K >", "xreadgroup group g c block & streams K L > >",
-      "xread block & streams K $"}}};
+      "xread block & streams K $"},
+     {"xreadgroup group g c block & streams K 0", "xreadgroup group none c block & streams K >",
+      "xreadgroup group g c block & streams K:none >"}}};
 
 class WaitersPhase {
  public:
@@ -90,7 +101,8 @@ class WaitersPhase {
 
   void Block(bool times_out) {
     const Instant began = world_.now();
-    const auto waiter = blocked_.emplace_back(Send(commands_.waits[random_.Below(3)], times_out));
+    const auto& choices = random_.Below(10) == 0 ? commands_.never_block : commands_.waits;
+    const auto waiter = blocked_.emplace_back(Send(choices[random_.Below(3)], times_out));
     ServeDue();
     waiter->has_blocked = true;
     // Requests that block at the same version of the object have no defined order.
