@@ -56,6 +56,10 @@ class SimLoop : public EventLoop {
   bool running() const { return runner_->fiber != nullptr && !runner_->stopped; }
   // Returns how long the loop takes to react to the caller.
   Duration DelayFromCaller();
+  void CheckCallerIsNoOtherLoop() const {
+    CHECK_MSG(scheduler_->current == nullptr || scheduler_->current == this || !running(),
+              "a loop has used a timer of another running loop, which is a data race; use Post");
+  }
   Slot& Add(Work work);
   // Returns the slot of `id`, or null if that work has run or has been dropped.
   Slot* Find(uint64_t id);
@@ -113,6 +117,7 @@ void SimLoop::Post(Work work) {
 
 TimerId SimLoop::After(Duration delay, Work work) {
   if (!open()) return TimerId(~uint64_t{0});
+  CheckCallerIsNoOtherLoop();
   constexpr Duration kDelayMax = Seconds(1'000'000'000);  // A longer one could overflow the time.
   Slot& slot = Add(std::move(work));
   slot.event = scheduler_->process->executor().After(std::min(delay, kDelayMax),
@@ -123,7 +128,10 @@ TimerId SimLoop::After(Duration delay, Work work) {
 void SimLoop::Cancel(TimerId timer) {
   Slot* const slot = Find(timer.value());
   if (slot == nullptr) return;
-  if (open()) scheduler_->process->simulation().queue().Cancel(slot->event);
+  if (open()) {
+    CheckCallerIsNoOtherLoop();
+    scheduler_->process->simulation().queue().Cancel(slot->event);
+  }
   Release(*slot);
 }
 
