@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "core/base/threshold.h"
 #include "sim/store/clients/resp/audit.h"
 #include "sim/store/clients/resp/database_model.h"
 
@@ -46,12 +47,14 @@ class Outage {
   bool is_paused_ = false;
 };
 
-// Sends KEYS, or all calls of a SCAN or HSCAN, and requires exactly the names `expected`.
-void RequireListing(Auditor& audit, Words words, const AuditedNames& expected,
-                    Outage* outage = nullptr) {
+// Sends KEYS, or all calls of a SCAN or HSCAN, and requires exactly the names `expected`. Returns
+// the number of calls.
+size_t RequireListing(Auditor& audit, Words words, const AuditedNames& expected,
+                      Outage* outage = nullptr) {
   const size_t step = words[0] == "HSCAN" ? 2 : 1;  // This is also the index of the cursor.
   AuditedNames found;
-  for (std::set<std::string> cursors; cursors.insert(words[step]).second;) {
+  std::set<std::string> cursors;
+  while (cursors.insert(words[step]).second) {
     const Query query = {words, words[0] == "KEYS" ? "*" : "*2"};
     model::Reply page = outage == nullptr ? audit.Ask(query) : outage->AskUntilDone(query);
     if (words[0] != "KEYS") {
@@ -67,6 +70,24 @@ void RequireListing(Auditor& audit, Words words, const AuditedNames& expected,
   audit.Require(found == expected,
                 StrCat(absl::StrJoin(words, " "), " to list {", absl::StrJoin(expected, " "),
                        "}, not {", absl::StrJoin(found, " "), "}"));
+  return cursors.size();
+}
+
+// Each call of HSCAN reads the whole hash, so its pages must be as large as their limits allow.
+void CheckPagesOfHashScan(Auditor& audit) {
+  Words write = {"HSET", "resp:pages"};
+  AuditedNames fields;
+  while (fields.size() < 48) write.insert(write.end(), {*fields.insert(StrCat(fields.size())), ""});
+  audit.Ask({write, ":48"});
+  const size_t count = size_t{1} << 2 * audit.random.Below(3);
+  const size_t calls =
+      RequireListing(audit, {"HSCAN", write[1], "0", "COUNT", StrCat(count)}, fields);
+  // A large hash takes 16 calls. A short field counts as 64 to 128 bytes of a page.
+  const size_t wanted = std::max(count, IS_LOWERED(kScanReadNames) ? fields.size() / 16 : 1);
+  const size_t bytes = THRESHOLD(kScanPageBytes, SIZE_MAX);
+  audit.Require(calls >= fields.size() / std::min(wanted, bytes / 64) &&
+                    calls <= fields.size() / std::min(wanted, bytes / 128) + 1,
+                StrCat("HSCAN of 48 fields with COUNT ", count, " not to take ", calls, " calls"));
 }
 
 struct AuditedDatabase {
@@ -175,6 +196,7 @@ void AuditKeys(Auditor& audit) {
   for (AuditedDatabase& database : databases) database.Fill(audit);
   for (const AuditedDatabase& database : databases) database.Check(audit, members.size() <= 3);
   CheckLookupCounts(audit, members);
+  if (!IS_LOWERED(kScannedFields) && !IS_LOWERED(kScannedFieldBytes)) CheckPagesOfHashScan(audit);
 }
 
 // Takes the majority away in the middle of a command that needs many requests. The command may
