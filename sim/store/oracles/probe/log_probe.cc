@@ -73,7 +73,72 @@ class LogProbe {
     CheckScrubbing();
   }
 
+  // Checks on an empty disk that the log does no needless work: it reads, copies and creates only
+  // what it has to. REQUIRES: the options are the defaults, except for the size of a segment.
+  void RunWithoutWaste() {
+    options_.garbage_percent_max = 50;
+    Open({});
+    if (AddLiveSegments(5) > 0) Fail("a log without garbage reads what it has just written");
+    Open(recovery_->image());
+    // The segment that was open at the start has to be read for its hint, in overlapping pieces.
+    if (AddLiveSegments(3) > 3 * options_.segment_bytes)
+      Fail("a restarted log reads segments that have a hint");
+    const uint64_t files = LogBytesOf(recovery_->image()) / options_.segment_bytes;
+    const uint64_t used = SegmentFilesOf(recovery_->image()).size();
+    if (used > 10) Fail("the log leaves much of its segments empty");
+    if (files != used + options_.spare_segments)
+      Fail("the log has the wrong number of spare files");
+    CheckGroupCommit();
+    Remove([](const std::string&) { return true; });
+    for (int i = 0; i < 4 * kRecordsPerSegment; ++i) {
+      Choose("probe:0", Filler());
+      log_->Release("probe:0", shadow_.Of("probe:0").highest);
+      Sync();
+      if (recovery_->image().contains(storage::SlotName(files + 3)))
+        Fail("the log creates files instead of reusing them");
+    }
+  }
+
  private:
+  // A segment holds this many records with the payload of Filler.
+  static constexpr int kRecordsPerSegment = 6;
+  std::string Filler() const {
+    return std::string(options_.segment_bytes / (kRecordsPerSegment + 1), 'x');
+  }
+
+  // Fills the segments with new objects. Returns how many bytes the log has read meanwhile.
+  uint64_t AddLiveSegments(int segments) {
+    const auto read = std::make_shared<uint64_t>();
+    const auto count = [read](std::string* bytes) {
+      *read += bytes->size();
+      return absl::OkStatus();
+    };
+    recovery_->disk().set_faults({.on_read = count});
+    for (int i = 0; i < segments * kRecordsPerSegment; ++i) {
+      Choose("live:" + std::to_string(shadow_.writes()), Filler());
+      Sync();
+    }
+    return *read;
+  }
+
+  // The records of one turn share their commit groups, so they need few group headers.
+  void CheckGroupCommit() {
+    constexpr uint64_t kRecords = 20;
+    const auto used_bytes = [this] {
+      ImageDisk disk(recovery_->image(), nullptr);
+      const admin::LogReport report = admin::VerifyLog(&disk).value();
+      uint64_t bytes = 0;
+      for (const admin::SegmentReport& segment : report.segments) bytes += segment.end;
+      return bytes;
+    };
+    const uint64_t before = used_bytes();
+    for (uint64_t i = 0; i < kRecords; ++i) Choose(std::to_string(i), "");
+    Sync();
+    if (used_bytes() - before >=
+        kRecords * (storage::kHeaderBytes + 2 * storage::kRecordHeaderBytes))
+      Fail("the records of one turn do not share a commit group");
+  }
+
   void Fail(const std::string& what) const { context_.fail(kLogWorksName, what); }
 
   void Open(DiskImage image) {
@@ -395,6 +460,8 @@ class LogProbe {
 Exemption ProbeLogWork(DiskImage image, const storage::StoreOptions& options,
                        const LogShadow& shadow, const ShadowContext& context,
                        RandomStream& random) {
+  if (random.Below(8) == 0 && !IS_LOWERED(kHintDrafts))
+    LogProbe({.segment_bytes = kProbedSegmentBytesMax}, {}, context, random).RunWithoutWaste();
   if (shadow.has_lost()) return "the log may have been salvaged";
   if (options.segment_bytes > kProbedSegmentBytesMax ||
       LogBytesOf(image) > kProbedSegmentsMax * options.segment_bytes)
