@@ -138,6 +138,9 @@ void MainStore::Release(const RunPlace& place, const Lsn& until) {
 
 // Whoever reads holds the file by a shared pointer.
 void MainStore::Collect(const Lsn& durable) {
+  // No sync is due for the runs of an abandoned merge, so their files must not wait for one.
+  std::erase_if(unsynced_,
+                [this](const auto& file) { return file != tail_ && file->live_bytes == 0; });
   for (auto at = files_.begin(); at != files_.end();) {
     const std::shared_ptr<MainFile>& file = at->second;
     const bool durably = file->needed_until <= durable || PLANTED_BUG(kOldMainRemovedEarly);

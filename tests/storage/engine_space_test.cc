@@ -152,6 +152,19 @@ TEST(WithRoom, MainDeltaGivesADeletedRangeBack) {
   EXPECT_LT(filled.BytesAtRest(), full / 2);
 }
 
+TEST(WithRoom, MainDeltaRemovesTheFilesOfAnAbandonedMerge) {
+  MainDeltaOptions options = SmallMainDelta(0);
+  options.run_bytes = options.main_file_bytes = 100;
+  Filled filled(EngineOf<MainDeltaEngine>(MainDeltaFixture(options)));
+  ASSERT_TRUE(filled.machine.Settle());
+  // The merge needs two steps or more, and each of these writes does at most one.
+  for (uint64_t i = 0; i < 100 && filled.CountFiles("md-main-") < 2; ++i)
+    filled.Apply("o", {Kind::kPut, NameOf(i), std::string(40, 'v')});
+  ASSERT_GT(filled.CountFiles("md-main-"), 1);
+  ASSERT_TRUE(filled.machine.engine().Drop("o").ok() && filled.machine.Settle());
+  EXPECT_EQ(filled.CountFiles("md-main-"), 1);
+}
+
 TEST(WithRoom, BitcaskGivesDroppedObjectsBack) {
   Filled filled(Bitcask());
   filled.Fill(8, 500);
