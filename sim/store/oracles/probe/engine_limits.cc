@@ -31,15 +31,44 @@ class EngineLimits {
         element_bytes_ += name.size() + value.size();
       }
     });
+  }
+
+  void CheckStatistics() const {
     Expect("the count of objects", stats_.objects, objects_.size(), objects_.size());
     Expect("the count of elements", stats_.elements, elements_, UINT64_MAX);
     for (const auto& [name, field] : kEngineCounters) {
       uint64_t sum = 0;
-      ForEachEngine(host.unchecked(),
+      ForEachEngine(host_.unchecked(),
                     [&sum, one = field](auto& engine) { sum += engine.stats().*one; });
-      Expect("a count of all engines", host.unchecked().stats().*field, sum, sum);
+      Expect("a count of all engines", host_.unchecked().stats().*field, sum, sum);
     }
     Expect("the count of unflushed bytes", stats_.unflushed_bytes, 0, 0);
+  }
+
+  void CheckLevels() const {
+    const storage::LsmOptions& options = host_.options().lsm;
+    // The size of level 0 is its number of tables.
+    std::map<std::pair<storage::lsm::Family, uint32_t>, uint64_t> sizes;
+    for (const auto& [number, table] : host_.Tables().tables)
+      sizes[{table.info.family, table.level}] += table.level == 0 ? 1 : table.info.bytes;
+    for (const auto& [place, size] : sizes) {
+      uint64_t limit = place.second == 0 ? options.level0_tables - 1 : options.level1_bytes;
+      for (uint32_t level = 1; level < place.second; ++level) limit *= 10;
+      Expect("the size of a level", size, 0, limit);
+    }
+  }
+
+  void CheckDeltas() const {
+    const storage::MainDeltaOptions& options = host_.options().main_delta;
+    const auto& engine = static_cast<const storage::MainDeltaEngine&>(engine_);
+    uint64_t deltas = 0;
+    for (const std::string& object : objects_) {
+      const uint64_t share = engine.MainBytes(object) * options.delta_percent_max / 100;
+      Expect("the size of a delta", engine.DeltaBytes(object), 0,
+             std::min(options.delta_bytes_max, std::max(options.delta_bytes_min, share)));
+      deltas += engine.DeltaBytes(object);
+    }
+    Expect("the size of all deltas", deltas, 0, options.all_deltas_bytes_max);
   }
 
   void CheckBitcask() const {
@@ -75,23 +104,15 @@ class EngineLimits {
   }
 
   void CheckLsm() const {
-    const storage::LsmOptions& options = host_.options().lsm;
+    CheckLevels();
     ExpectFileBytes("lsm-");
     const std::unique_ptr<SimDisk> disk = host_.disk().Mount();
     ExpectHeader("lsm-manifest-", 32);
-    // The size of level 0 is its number of tables.
-    std::map<std::pair<storage::lsm::Family, uint32_t>, uint64_t> sizes;
     std::map<uint32_t, uint64_t> records;
     for (const auto& [number, table] : host_.Tables().tables) {
-      sizes[{table.info.family, table.level}] += table.level == 0 ? 1 : table.info.bytes;
       if (table.info.family == storage::lsm::Family::kMeta) continue;
       records[table.level] += table.info.records;
       CheckTable(disk.get(), table);
-    }
-    for (const auto& [place, size] : sizes) {
-      uint64_t limit = place.second == 0 ? options.level0_tables - 1 : options.level1_bytes;
-      for (uint32_t level = 1; level < place.second; ++level) limit *= 10;
-      Expect("the size of a level", size, 0, limit);
     }
     if (!host_.is_short_of_room() || records.empty()) return;
     Expect("the number of records on a nearly full disk", stats_.elements, 0,
@@ -101,18 +122,15 @@ class EngineLimits {
   void CheckMainDelta() const {
     const storage::MainDeltaOptions& options = host_.options().main_delta;
     const auto& engine = static_cast<const storage::MainDeltaEngine&>(engine_);
+    CheckDeltas();
     if (!was_full_) ExpectFileBytes("md-");
     ExpectHeader("md-log-0", 64);
     ExpectHeader("md-main-", 32);
     uint64_t deltas = 0, mains = 0;
     for (const std::string& object : objects_) {
-      const uint64_t share = engine.MainBytes(object) * options.delta_percent_max / 100;
-      Expect("the size of a delta", engine.DeltaBytes(object), 0,
-             std::min(options.delta_bytes_max, std::max(options.delta_bytes_min, share)));
       deltas += engine.DeltaBytes(object);
       mains += engine.MainBytes(object);
     }
-    Expect("the size of all deltas", deltas, 0, options.all_deltas_bytes_max);
     Expect("the count of live bytes", stats_.live_bytes, deltas + mains, deltas + mains);
     // The log also lists the runs, which may be tiny.
     Expect("the size of the closed log files", BytesOfClosed("md-log-0"), 0,
@@ -133,6 +151,8 @@ class EngineLimits {
       host_.Fail(kEngineLimitsName, "a merge begins without space");
     host_.ClearFaults();
     host_.RunUntilIdle();
+    if (kind == storage::EngineKind::kBitcask)
+      Expect("the number of free files", host_.Files("bitcask-free-").size(), 0, 0);
     // Some garbage cannot be freed, so a Bitcask may stop once it has read as much as it stores.
     const EngineStats after = engine_.stats();
     if (kind == storage::EngineKind::kBitcask &&
@@ -235,9 +255,16 @@ class EngineLimits {
 
 void CheckEngineLimits(EngineHost& host, storage::EngineKind kind, bool was_full) {
   const EngineLimits limits(host, kind, was_full);
+  limits.CheckStatistics();
   if (kind == storage::EngineKind::kBitcask) limits.CheckBitcask();
   if (kind == storage::EngineKind::kLsm) limits.CheckLsm();
   if (kind == storage::EngineKind::kMainDelta) limits.CheckMainDelta();
+}
+
+void CheckNoMergeIsDue(EngineHost& host, storage::EngineKind kind) {
+  if (kind == storage::EngineKind::kLsm) EngineLimits(host, kind, /*was_full=*/false).CheckLevels();
+  if (kind == storage::EngineKind::kMainDelta)
+    EngineLimits(host, kind, /*was_full=*/false).CheckDeltas();
 }
 
 void CheckMergingWithLittleSpace(EngineHost& host, storage::EngineKind kind) {

@@ -19,6 +19,10 @@ ORACLE_PROMISE(kEngineLimitsName, "an engine keeps its limits",
 // space.
 void CheckEngineLimits(EngineHost& host, storage::EngineKind kind, bool was_full);
 
+// Checks that the engine has resumed its merges after a fault or a restart, without the help of a
+// further batch or flush. REQUIRES: it is idle, and has not failed.
+void CheckNoMergeIsDue(EngineHost& host, storage::EngineKind kind);
+
 // Tells the engines for a while that the disk is nearly full. They must then free space without
 // further writes, but begin no merge that does not fit.
 // REQUIRES: the conditions of CheckEngineLimits hold, and the disk has not been full.

@@ -160,8 +160,12 @@ class LoadProbe {
     const bool has_failed_sync =
         call == IoCall::kSyncDirectory && host_.io_errors().failed() > failed_before;
     host_.ClearFaults();
-    if (random_.Below(4) == 0) return Restart();
-    host_.RunUntilIdle();
+    if (random_.Below(4) == 0) {
+      Restart();
+      if (random_.Below(4) == 0) RunWithoutRequests();
+      return;
+    }
+    RunWithoutRequests();
     // An engine may ignore the failure of the sync that follows a move into quarantine.
     if (has_failed_sync && !host_.has_failed() && host_.Files("damaged-").empty())
       host_.Fail(kEngineReportsName, "an engine ignores a failed sync of the directory");
@@ -186,6 +190,22 @@ class LoadProbe {
     }
     CheckDeletionFreesSpace(writer_.DrawObject());
     host_.SetShortOfRoom(false);
+  }
+
+  void RunWithoutRequests() {
+    host_.RunUntilIdle();
+    host_.has_failed() ? CheckFailureIsFinal() : CheckNoMergeIsDue(host_, kind_);
+  }
+
+  void CheckFailureIsFinal() {
+    // The flush succeeds if it is one of the other engines that has failed.
+    loaded().Flush([this](const absl::Status& flushed) {
+      const std::string object = EngineWriter::kPrefix;
+      if (!flushed.ok() && (loaded().Drop(object).ok() || loaded().Import(object, {}, "1").ok() ||
+                            loaded().Apply(object, EntryId(1), {}).ok()))
+        host_.Fail(kEngineReportsName, "an engine accepts a change after its failure");
+    });
+    host_.RunUntilIdle();
   }
 
   // A second scan skips the runs of eight or more removed elements (storage/README.md).
