@@ -29,7 +29,10 @@ class EngineCosts {
 
   void Run() {
     host_.Start();
+    host_.Settle();
     PutEvery(1, std::string(kValueBytes, 'v'));
+    CheckStatistics();
+    if (kind_ == storage::EngineKind::kBitcask) CheckCache();
     for (int i = 0; i < 4; ++i) ChangeAndReadOneElement();
     PutEvery(25, "");
     const uint64_t reads = host_.disk().reads();
@@ -44,6 +47,7 @@ class EngineCosts {
     host_.Stop(/*cuts_power=*/true);
     host_.Start();
     Require(host_.engine().ChangesKnownSince(kObject) <= EntryId(1), "a restart forgets changes");
+    if (kind_ == storage::EngineKind::kLsm) CheckDeletionsArePurged();
   }
 
  private:
@@ -67,6 +71,9 @@ class EngineCosts {
 
   void ApplyAndMerge(const ElementBatch& batch) {
     host_.OnResult(host_.engine().Apply(kObject, host_.engine().Applied(kObject).Next(), batch));
+    if (kind_ == storage::EngineKind::kMainDelta)
+      Require(!host_.Files("md-main-").empty(),
+              "the writer of a large batch does not help to merge");
     host_.Flush();
     for (int event = 0; event < 200; ++event) {
       const uint64_t reads = host_.disk().reads();
@@ -90,6 +97,39 @@ class EngineCosts {
     RequireCheap("a get", [&] { Get(DrawName()); });
     RequireCheap("a seek",
                  [&] { host_.engine().Snapshot(kObject)->NewCursor()->SeekBack(DrawName()); });
+  }
+
+  void CheckStatistics() {
+    const EngineStats stats = host_.unchecked().stats();
+    const uint64_t written = host_.disk().counters().bytes_written;
+    Require(stats.applied_bytes >= kElements * kValueBytes, "the applied bytes are not counted");
+    Require(stats.written_bytes <= written && stats.written_bytes >= written * 9 / 10,
+            "the count of written bytes is wrong");
+    Require((stats.merges > 0) == (kind_ != storage::EngineKind::kBitcask),
+            "the count of merges is wrong");
+  }
+
+  // A Bitcask does not cache the last block of a segment, so the element is in the first half.
+  void CheckCache() {
+    const std::string name = NameOf(random_.Below(kElements / 2));
+    Get(name);
+    const uint64_t reads = host_.disk().reads();
+    Get(name);
+    Require(host_.disk().reads() == reads, "a repeated get reads the disk");
+  }
+
+  void CheckDeletionsArePurged() {
+    // After a large range, the engine no longer has to know the earlier deletions.
+    ApplyAndMerge({false, {{ElementOp::Kind::kDeleteRange, NameOf(1), NameOf(kElements / 2)}}});
+    // A flush with the first and the last element is merged with all tables.
+    for (int i = 0; i < 3; ++i) PutEvery(kElements - 1, "");
+    uint64_t records = 0;
+    for (const auto& [number, table] : host_.Tables().tables) records += table.info.records;
+    Require(records == host_.shadow().ElementsOf(kObject)->size() + 1,
+            "the tables hold more than the elements and one meta record");
+    host_.OnResult(host_.engine().Drop(kObject));
+    host_.Settle();
+    Require(host_.Files("lsm-0").empty(), "tables remain after the drop");
   }
 
   void RequireCheap(const std::string& what, absl::FunctionRef<void()> act) {
