@@ -194,6 +194,7 @@ class ExportTrial {
   static constexpr int kRounds = 8;
   static constexpr size_t kHash = 0, kList = 1, kTag = 2;
   static constexpr const char* kObjects[] = {"op:export:hash", "op:export:list", "op:export:tag"};
+  static constexpr char kExpiryMs[] = "4000000012345";  // the expiry time of the hash
   // This key has the slot of the hash, so the writes of the hash follow it in the same logs.
   static constexpr char kString[] = "op:export:string:7179", kStringValue[] = "<export:string>";
 
@@ -222,6 +223,7 @@ class ExportTrial {
     std::vector<StoreClient::Words> commands = {{"SET", name, value}, {"DEL", oldest.name}};
     if (object == kHash) commands = {{"HSET", key, name, value}, {"HDEL", key, oldest.name}};
     if (object == kList) commands = {{"RPUSH", key, value}, {"LTRIM", key, "1", "-1"}};
+    if (round == 0 && object == kHash) return {commands[0], {"PEXPIREAT", key, kExpiryMs}};
     if (round < 2 || random_.Below(3) != 0) return {commands[0]};
     oldest.removed = round;
     return commands;
@@ -302,6 +304,8 @@ class ExportTrial {
         found += is_found;
         live += is_live;
       }
+      Require(object != kHash || found == 0 || absl::StrContains(outcome_.output, kExpiryMs),
+              "lacks the expiry time of " + key);
       if (sources.has_damaged_logs || (object == kTag && found >= live)) continue;
       const std::string loss =
           object == kTag ? absl::StrCat(key, ": at least ", live - found, " keys")

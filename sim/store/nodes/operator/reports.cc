@@ -12,6 +12,7 @@
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "core/replica/context/shard_options.h"
+#include "sim/store/nodes/node_replicas.h"
 #include "sim/store/nodes/operator/application.h"
 #include "sim/store/nodes/operator/cluster_changes.h"
 #include "sim/store/nodes/operator/machine_setup.h"
@@ -312,6 +313,22 @@ class ReportAudit {
     desk_.Act([&] { cluster_.Resume(silent); });
   }
 
+  // A move to a member that is down must change nothing, and must not give up before its time-out.
+  void MoveToDeadNode(NodeId dead) {
+    const SlotSet lacking = SlotSet::All() - holders_.Of(dead);
+    if (lacking.empty()) return;
+    const ConfigurationId before = cluster_.replicas().NewestOf(ShardId()).id;
+    const OperatorDesk::Outcome move =
+        desk_.Run({{"cluster", "move-slots", DrawMemberAddress(desk_), ToString(dead), "--slots",
+                    ToString(lacking.First(1)), "--timeout", "1"}});
+    const bool is_early = absl::StrContains(move.errors, "not finished") && move.took < Seconds(1);
+    cluster_.tally(kCommandsDoWhatTheySayName).Judged();
+    if (move.code != 0 && !is_early && cluster_.replicas().NewestOf(ShardId()).id == before) return;
+    cluster_.judge().Fail(kCommandsDoWhatTheySayName,
+                          "a move to the dead node " + ToString(dead) +
+                              " changes the members or gives up early: " + Describe(move));
+  }
+
   // Kills members while the application has a request in progress.
   void StopMembers() {
     down_ = DrawMembers(std::min<size_t>(members_.size() - 1, 3));
@@ -332,6 +349,7 @@ class ReportAudit {
     });
     desk_.WaitUntil([&] { return has_ended; }, paxsim::kForever);
     JudgeReports();
+    MoveToDeadNode(*down_.begin());
     if (const NodeId dead = *down_.begin(); down_.size() == 1) RemoveClusterNode(desk_, dead);
     for (auto& [node, command] : commands) EnableNode(desk_, node, std::move(command));
   }
