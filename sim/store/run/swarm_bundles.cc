@@ -66,6 +66,12 @@ void DrawWideBundlesRun(RandomStream& random, Scenario* scenario) {
   // The clients begin at most 1,000 operations or pipelines in a second.
   workload.wave_every = Milliseconds(workload.clients);
   workload.think = workload.wave_every / 4;
+  // That load writes up to 1 MB a second to each log. With one sync for each commit group, smaller
+  // groups would make the log fall behind for ever.
+  WorldOptions& world = scenario->world;
+  while (Microseconds(static_cast<int64_t>(world.store.group_bytes_max)) <
+         world.disk.sync_latency.base)
+    world.store.group_bytes_max *= 2;
   workload.use.pipelines = {random.Below(3), 16};
   scenario->fault_time = std::min(scenario->fault_time, Seconds(3));
   if (random.Below(3) == 0) DrawLossAmidBundles(scenario);
