@@ -256,16 +256,27 @@ void Forwarder::Ask(uint64_t number) {
            query.request, forwarded.asked, number, forwarded.attempts, forwarded.order,
            forwarded.among);
   context_.network->Send(forwarded.asked, std::make_shared<const Message>(std::move(query)));
-  const Duration wait =
-      forwarded.Await(detector_, *context_.network, forwarded.asked_at,
-                      detector_.request_time().For(forwarded.asked), request_timeout_);
+  const Duration wait = forwarded.Await(detector_, *context_.network, forwarded.asked_at,
+                                        UsualTimeOf(forwarded), request_timeout_);
   forwarded.timer = context_.executor->After(wait, [this, number] { OnTimer(number); });
+}
+
+// Returns the time within which the replica of the current attempt usually answers.
+Duration Forwarder::UsualTimeOf(const ForwardedRequest& forwarded) {
+  const Duration of_any = detector_.request_time().For(forwarded.asked);
+  return forwarded.writes ? of_any : std::min(of_any, read_time_.For(forwarded.asked));
+}
+
+void Forwarder::NoteTime(NodeId replica, const ForwardedRequest& forwarded) {
+  const Duration took = context_.clock->Now() - forwarded.asked_at;
+  detector_.request_time().Note(replica, took);
+  if (!forwarded.writes) read_time_.Note(replica, took);
 }
 
 void Forwarder::OnTimer(uint64_t number) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
-  const Duration usual = detector_.request_time().For(forwarded.asked);
+  const Duration usual = UsualTimeOf(forwarded);
   if (!forwarded.IsProbed() || !HasMissedProbe(detector_, forwarded.asked, now)) {
     if (now < forwarded.timeout_at ||
         forwarded.MayBeAtWork(*context_.network, now, request_timeout_)) {
@@ -275,6 +286,7 @@ void Forwarder::OnTimer(uint64_t number) {
       return;
     }
     detector_.request_time().NoteLate(forwarded.asked);
+    if (!forwarded.writes) read_time_.NoteLate(forwarded.asked);
     detector_.OnFailure(forwarded.asked, forwarded.service(), forwarded.asked_at, now);
     SendProbe(detector_, *context_.network, forwarded.asked, forwarded.query.request.object, usual,
               now);
@@ -346,7 +358,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   const uint64_t attempt = reply.round % kAttemptsMax;
   const bool newest = attempt == (forwarded.attempts - 1) % kAttemptsMax;
   if (newest && !forwarded.query.newer_than.has_value() && !reply.ticket.has_value()) {
-    detector_.request_time().Note(from, context_.clock->Now() - forwarded.asked_at);
+    NoteTime(from, forwarded);
     // A refusal does not show that the replica is healthy: it is fast even with a stalled disk.
     if (reply.result.outcome == Outcome::kOk)
       detector_.OnServed(from, forwarded.service(), context_.clock->Now());
@@ -416,8 +428,7 @@ void Forwarder::OnPiece(NodeId from, uint64_t number, const ForwardReply& reply)
   if (!fetches_.Has(number)) return;
   ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
-  if (std::exchange(forwarded.asked, NodeId()) == from)
-    detector_.request_time().Note(from, now - forwarded.asked_at);
+  if (std::exchange(forwarded.asked, NodeId()) == from) NoteTime(from, forwarded);
   detector_.OnServed(from, forwarded.service(), now);
   context_.executor->Cancel(forwarded.timer);
 }

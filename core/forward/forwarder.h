@@ -153,6 +153,8 @@ class Forwarder final : public ShardService {
   void OnAtWork(uint64_t number, NodeId replica);
   void OnPiece(NodeId from, uint64_t number, const ForwardReply& reply);
   void AskNext(uint64_t number, const Result& because);
+  Duration UsualTimeOf(const ForwardedRequest& forwarded);
+  void NoteTime(NodeId replica, const ForwardedRequest& forwarded);
   void OnTimer(uint64_t number);
   void GiveUpAttempts(absl::FunctionRef<bool(const ForwardedRequest&)> is_cut_off);
   void GiveUpAttempt(uint64_t number);
@@ -162,6 +164,8 @@ class Forwarder final : public ShardService {
   const Context context_;
   const Duration request_timeout_;
   FailureDetector detector_{kForwarderDetection};
+  // Reads are also measured separately, so that slower writes do not delay their failover.
+  RttEstimator read_time_ = detector_.request_time();
   // The unanswered forwarded requests, keyed by a number that this node assigns. The messages of an
   // attempt carry number * kAttemptsMax + attempt as ForwardQuery::round.
   std::map<uint64_t, ForwardedRequest> forwarded_;

@@ -36,6 +36,22 @@ TEST_F(ForwarderTest, ASilentOrUnwillingReplicaIsFollowedByTheNextUnderTheSameNa
   EXPECT_EQ(answer_->outcome, Outcome::kOk);
 }
 
+TEST_F(ForwarderTest, SlowWritesDoNotDelayTheFailoverOfARead) {
+  route_.zones.clear();  // Reads and writes go to the same replica.
+  for (uint64_t version = 1; version <= 20; ++version) {
+    Ask({"SET", "k", "v"});
+    Run(Milliseconds(15));
+    network_.Answer(Next(), Done(version));
+    Ask({"GET", "k"});
+    Run(Milliseconds(1));
+    network_.Answer(Next(), Done(version));
+  }
+  ASSERT_TRUE(network_.asked.empty());
+  Ask({"GET", "k"});
+  Run(Milliseconds(3));
+  EXPECT_EQ(network_.asked.size(), 2u);
+}
+
 TEST_F(ForwarderTest, AsksAllReplicasInTheTimeOfARequest) {
   forwarder_.emplace(Forwarder::Context{&route_, &clock_, &executor_, &network_, &random_},
                      Milliseconds(40));
