@@ -110,6 +110,11 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
   workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
   workload.sizes = {.elements = 96, .keys_per_tag = 4, .time_to_live = Milliseconds(200)};
   workload.use.pipelines = workload.use.transactions = {1, 4};
+  if (random.Below(3) != 0) return;
+  // The copy of a forwarded read arrives while the replica is still evaluating the original.
+  SetShape(scenario, 6);
+  scenario->world.link.latency = {Microseconds(40), Microseconds(320), {}, {}};
+  scenario->world.link.duplicate = {1, 4};
 }
 
 // Transactions watch keys that share a tag, while other clients keep undoing each other's writes.
