@@ -14,6 +14,7 @@
 #include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "net/node/config.pb.h"
+#include "sim/store/nodes/mistakes/declared_keys.h"
 #include "sim/store/nodes/mistakes/setting_ranges.h"
 #include "sim/store/nodes/mistakes/setups.h"
 #include "sim/store/nodes/mistakes/strangers.h"
@@ -243,6 +244,27 @@ class SpareNode {
     Require(open == (data.contains("foreign") ? shared : ""), "all users can read: " + open);
   }
 
+  // Restarts a single node a few times, with its data and with other declarations.
+  void Redeclare() {
+    setup_ = DrawSetup(random_);
+    for (const char* part : {"tls", "initial_members"}) setup_.parts.erase(part);
+    setup_.parts["nodes"] = absl::StrCat("{ id: 1 host: '127.0.0.1' peer_port: ", kPeerPort,
+                                         " resp_port: ", kClientPort, " }");
+    setup_.parts["engines"] = "{ bitcask { segment_size: '16KiB' } }";
+    DeclaredKeys keys(&desk_, {cluster_.addresses().AddressOf(machine_->id()), kClientPort});
+    constexpr int kStarts = 4;
+    for (int start = 1; start <= kStarts; ++start) {
+      setup_.parts["single_objects"] = keys.DrawDeclarations(random_);
+      StartOn(start == 1 ? FileTree() : machine_->ReadTree(kDataDirectory));
+      desk_.WaitUntil([this] { return machine_->serves() || !machine_->busy(); }, kEndsWithin);
+      const std::string flaw = keys.AwaitDecision();
+      Require(flaw.empty(), flaw);
+      const bool has_failed = start < kStarts && !keys.ChangeKeys(random_);
+      desk_.Act([this] { cluster_.Crash(machine_->id()); });
+      if (cluster_.tally(kSetupsAreCheckedName).ExemptIf(has_failed, "a write has failed")) return;
+    }
+  }
+
  private:
   static constexpr Duration kEndsWithin = Seconds(20);
 
@@ -336,6 +358,7 @@ void TrySpareNode(OperatorDesk& desk) {
   node.StartOnWrongDirectory();
   if (choice == 1) node.CheckGeneratedFiles();
   if (choice >= 2 && choice <= 6) node.StartWithFailingCall();
+  if (choice >= 7 && choice <= 10) node.Redeclare();
   if (choice >= 11) node.Serve();  // Serving is expensive, so a third of the runs do it.
 }
 
