@@ -221,7 +221,9 @@ class SpareNode {
     StartOn(data);
     desk_.WaitUntil([this] { return run_->listens || !machine_->busy(); }, kEndsWithin);
     if (machine_->busy()) VisitAsStrangers(desk_, *machine_, setup_, random_);
-    const bool is_idle = machine_->serves() && !data.contains("SINGLE_OBJECTS");
+    Require(desk_.WaitUntil([this] { return machine_->serves(); }, kEndsWithin),
+            "the node does not begin to serve");
+    const bool is_idle = !data.contains("SINGLE_OBJECTS");
     for (int wait = 0; setup_.members.size() == 1 && wait <= 50; ++wait) {
       if (absl::StrContains(machine_->ReadTree(kDataDirectory)["shard-0/OWNER"], "founding")) break;
       Require(wait < 50, "a single node records no bootstrap id");
