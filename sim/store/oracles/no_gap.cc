@@ -699,7 +699,12 @@ void Answers::End(const ServedCall& call, const Result& result, Instant now) {
                   RequestInWords(asked.id, asked.object));
   }
   if (Judges(no_gap_->tight_bound_, FindReasonToIdle(asked, wait, done))) CheckIdle(asked, wait);
-  if (!timed_out && Judges(no_gap_->refusals_, FindReasonToRefuse(asked, wait, now)) &&
+  // A failed store refuses requests a few events before its process exits and counts as down.
+  const bool has_failed =
+      (result.reason == "the store has failed" || result.reason == "this shard has stopped") &&
+      call.replica->HasSeenDiskError();
+  if (!timed_out &&
+      Judges(no_gap_->refusals_, has_failed ? kNotHealthy : FindReasonToRefuse(asked, wait, now)) &&
       result.outcome == Outcome::kRefused && !result.for_good) {
     Fail(asked, "was refused (" + result.reason + ")");
   }
