@@ -6,7 +6,6 @@ import argparse
 import copy
 import fcntl
 import json
-import math
 import os
 import pathlib
 import re
@@ -91,13 +90,13 @@ def _load_or_build(flags):
     return sources, mutants
 
 
-def _judge(campaign, selected, results, labels, flags):
+def _judge(campaign, selected, results, labels, flags, runs_max):
     done = []
 
     def judge_one(mutant):
         earlier = results.get(mutant.id, Result(label=labels.get(mutant.id, "")))
         result = copy.deepcopy(earlier) if earlier.version == campaign.version else Result(campaign.version, earlier.label)
-        campaign.judge(mutant, math.inf if labels.get(mutant.id) == "harmful" else flags.runs, result)
+        campaign.judge(mutant, runs_max, result)
         if result != earlier:
             save_result(flags.out, flags.shard, mutant, result)
         results[mutant.id] = result
@@ -106,6 +105,16 @@ def _judge(campaign, selected, results, labels, flags):
     killed = {name for name, one in results.items() if one.state == "killed" and (flags.survivors or one.version == campaign.version)}
     in_parallel("running mutants", judge_one, [mutant for mutant in selected if mutant.id not in killed], flags.jobs,
                 lambda: "".join(f", {count} {state}" for state, count in sorted(count_states(done, results).items())))
+
+
+def _judge_in_rounds(campaign, selected, results, labels, flags):
+    """Doubles the runs of harmful survivors from round to round, so that an interrupted measurement has treated them equally."""
+    runs_max = flags.runs
+    while selected:
+        _judge(campaign, selected, results, labels, flags, runs_max)
+        selected = [one for one in selected
+                    if labels.get(one.id) == "harmful" and results[one.id].state == "survived" and results[one.id].reaching > runs_max]
+        runs_max = max(1, 2 * runs_max)
 
 
 def _report(sources, mutants, selected, labels, flags):
@@ -142,7 +151,7 @@ def _execute(flags):
             campaign.record(flags.plain, flags.out)
             (flags.out / "unreached.json").write_text(json.dumps(campaign.unreached()))
     if runs:
-        _judge(campaign, selected, results, labels, flags)
+        _judge_in_rounds(campaign, selected, results, labels, flags)
     return _report(sources, mutants, selected, labels, flags)
 
 
