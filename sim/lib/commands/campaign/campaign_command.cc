@@ -240,6 +240,7 @@ void CampaignRunner::Print(const reports::CampaignReport& report) const {
 }
 
 int CampaignRunner::ExitCode(const reports::CampaignReport& report) const {
+  std::fflush(stdout);  // Otherwise a message could split a line of the report in a shared file.
   if (failed_fast_) std::fprintf(stderr, "--fail-fast: stopped after the first failure\n");
   if (signalled == 0) return report.green() ? kPassed : kFailureFound;
   std::fprintf(stderr, "interrupted by %s; %s\n", signalled == SIGINT ? "Ctrl-C" : "a signal",
