@@ -27,7 +27,7 @@ STOCK_CASES = [
     ("BadSectorEndsSalvage", "bad_sectors", 9),
     ("ChosenPutsOffRead", "lost_questions", 9),
     ("ClientTakesExpiredForNo", "late_first_attempt", 1),
-    ("CommandOverflowsQueue", "whole_nodes", 51),
+    ("CommandOverflowsQueue", "whole_nodes", 48),
     ("CopyEndsWithOnePass", "away_for_long", 2),
     ("DeadlinesAskedOnce", "one_object_cut_off", 1),
     ("DeliveredNotPending", "consumer_groups", 1),
@@ -39,7 +39,7 @@ STOCK_CASES = [
     ("FullDiskEndsEngine", "full_disk", 2),
     ("FullDiskEndsLog", "full_disk", 2),
     ("GroupSkipsEntries", "consumer_groups", 1),
-    ("LargeSentOnce", "large_values", 15),
+    ("LargeSentOnce", "large_values", 9),
     ("LatePieceDiscarded", "slow_copies", 1),
     ("NameNotSynced", "cleaning_under_crashes", 1),
     ("NoJointQuorum", "zone_fails_while_slots_move", 1),
@@ -49,11 +49,11 @@ STOCK_CASES = [
     ("ReceiptKeepsCount", "consumer_groups", 1),
     ("RecoverBlamesIdleNode", "whole_nodes", 9),
     ("RestoreStopsAtRedirection", "whole_nodes", 570),
-    ("SlotReusedAtOnce", "cleaning_under_crashes", 1),
+    ("SlotReusedAtOnce", "cleaning_under_crashes", 2),
     ("TimeoutNotInLog", "waiting_in_zones", 52),
     ("UnreadOwnerTakenForMissing", "whole_nodes", 31),
     ("ViewsKeptOverChange", "members_come_and_go", 5),
-    ("WaitersForgotten", "one_object_cut_off", 10),
+    ("WaitersForgotten", "one_object_cut_off", 14),
 ]
 FREQUENT_SEED_MAX = 15
 HEADER = re.compile(r"(# paxsim run (\S+)(?: --seed (\d+))?)\n# Kept for: (simulator bug, )?(planted bug|rare branch|text) (.+)\n")
