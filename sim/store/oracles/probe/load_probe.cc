@@ -262,6 +262,7 @@ class LoadProbe {
     const EngineDamage damage =
         (keeps_running ? DamageRunningEngine : DamageStoppedEngine)(host_, kind_, random_);
     story_ += ", " + damage.description;
+    damaged_file_ = damage.file;
     is_harmed_ = damage.costs_later;
     if (!keeps_running) StartAfter(damage);
     ReadAll(damage);
@@ -323,8 +324,7 @@ class LoadProbe {
       host_.disk().Uninstall(damage.file);
   }
 
-  // Drops all objects, and checks that their space is freed without a restart. The drops also
-  // remove any damaged table, as CheckEngineLimits requires.
+  // Drops all objects, and checks that their space is freed without a restart.
   void DropAll() {
     Load();
     Settle();
@@ -335,6 +335,10 @@ class LoadProbe {
     if (loaded().stats().elements > 0) host_.Fail(kSpaceGivenBackName, "some elements stay");
     host_.SetShortOfRoom(true);
     host_.Settle();
+    // CheckEngineLimits requires undamaged tables. The drops remove all tables with elements, but a
+    // table with meta records may stay.
+    const auto damaged = host_.FindTable(damaged_file_);
+    if (damaged.has_value() && damaged->family == storage::lsm::Family::kMeta) return;
     CheckEngineLimits(host_, kind_, /*was_full=*/false);
   }
 
@@ -351,6 +355,7 @@ class LoadProbe {
 
   RandomStream random_;
   const storage::EngineKind kind_;
+  std::string damaged_file_;  // the file of the latest round of damage
   std::string story_ = std::string(ToString(kind_)) + " with random batches";
   bool is_harmed_ = false;
   Tally reads_;
