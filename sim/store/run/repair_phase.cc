@@ -351,7 +351,7 @@ void RepairPhase::LoseFirstQueries() {
 }
 
 // Loses the first message of about half of the message types, so that each step of a repair has to
-// be repeated in some runs. New keys would pile up during the delays, so that load has no losses.
+// be repeated in some runs. No message is lost while clients create keys, which would pile up.
 void RepairPhase::LoseRandomMessages() {
   if (spec_.load == Load::kNewKeys || random_.Below(4) == 0) return;
   world_.set_on_message([this, seen = std::set<size_t>()](const Hop& hop,

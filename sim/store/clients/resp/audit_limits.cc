@@ -169,7 +169,7 @@ void AuditLoginBudget(Auditor& audit) {
   } else if (audit.random.Below(2) == 0) {
     audit.Exchange(anonymous(), Queries(1400, {{"x"}, "-NOAUTH"}));
   } else {
-    // Each argument counts with some overhead, so that many short ones are limited too.
+    // The size limit of a request adds an overhead per argument, so many short ones exceed it.
     audit.Exchange(anonymous(), {{Words(500, "x"), "-NOAUTH"}});
     anonymous().Exchange({{Words(1000, "x"), "-ERR Protocol error: too big"}}, audit.patiently);
     return RequireFewLogLines(audit);

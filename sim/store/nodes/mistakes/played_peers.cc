@@ -194,7 +194,7 @@ std::string MisleadDialler(VisitContext& visit, RandomStream random) {
     GreetAsListener(visit.setup, link, mine);
     if (!link.AwaitEnd()) return absl::StrCat("it trusts a listener with flaw number ", flaw);
   }
-  // The first delay is at least 5 ms, and this bound doubles with each attempt.
+  // A node waits at least 5 ms before it redials, and that minimum doubles with each failure.
   return visit.desk.cluster().now() - start < Milliseconds(70)
              ? "it dials again without backing off"
              : "";

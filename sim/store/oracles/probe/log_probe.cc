@@ -80,7 +80,7 @@ class LogProbe {
     Open({});
     if (AddLiveSegments(5) > 0) Fail("a log without garbage reads what it has just written");
     Open(recovery_->image());
-    // The segment that was open at the start has to be read for its hint, in overlapping pieces.
+    // A restarted log reads its last segment to write a hint file, and reads some bytes twice.
     if (AddLiveSegments(3) > 3 * options_.segment_bytes)
       Fail("a restarted log reads segments that have a hint");
     const uint64_t files = LogBytesOf(recovery_->image()) / options_.segment_bytes;

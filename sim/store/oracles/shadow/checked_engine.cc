@@ -24,7 +24,7 @@ bool HasRequestedSize(const StorageEngine::Changes& piece, size_t bytes_max) {
 }
 
 // Returns true if a replica would list each object of `engine` once, with the entry of its newer
-// copy. A replica rarely lists its objects while one of them has two copies.
+// copy. The oracle checks this directly, because runs rarely list an object that has two copies.
 bool ListsNewerCopies(StorageEngine* engine) {
   std::map<std::string, EntryId> expected;
   engine->Visit({}, SIZE_MAX, [&](std::string_view name, EntryId applied) {
