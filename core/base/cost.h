@@ -1,0 +1,36 @@
+// What the store's work costs on a core of 2 GHz. Usage:
+//
+//   Spend(kElementReadCost, elements.size());
+//
+//   const CostMeter meter;
+//   while (HasWork() && meter.spent() < kSliceCost) Step();
+//
+// The simulator turns these costs into virtual time. docs/SIMULATOR.md describes their calibration.
+// Include this header only in .cc files, so that a new calibration rebuilds little.
+#ifndef PAXOSSTORE_CORE_BASE_COST_H_
+#define PAXOSSTORE_CORE_BASE_COST_H_
+
+#include <paxsim/runtime/cost.h>
+
+namespace paxosstore {
+
+using paxsim::CostMeter;
+using paxsim::Spend;
+
+// The cost of sending or of receiving one message between nodes, without its bytes.
+inline constexpr paxsim::Duration kMessageCost = paxsim::Nanoseconds(4'000);
+// The cost of evaluating one command, without its elements and bytes.
+inline constexpr paxsim::Duration kCommandCost = paxsim::Nanoseconds(2'000);
+// The cost of copying one byte and computing its checksum.
+inline constexpr paxsim::Duration kByteCost = paxsim::Nanoseconds(1);
+// The costs of reading and of writing one element of a collection, without its bytes.
+inline constexpr paxsim::Duration kElementReadCost = paxsim::Nanoseconds(500);
+inline constexpr paxsim::Duration kElementWriteCost = paxsim::Nanoseconds(1'000);
+// The cost of one instruction of a Lua script.
+inline constexpr paxsim::Duration kScriptStepCost = paxsim::Nanoseconds(15);
+// The cost of the server's side of one TLS handshake.
+inline constexpr paxsim::Duration kHandshakeCost = paxsim::Microseconds(1'000);
+
+}  // namespace paxosstore
+
+#endif  // PAXOSSTORE_CORE_BASE_COST_H_
