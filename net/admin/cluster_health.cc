@@ -179,14 +179,18 @@ std::string Trouble(const std::string& cluster_name, const NodeHealth& node,
 }
 
 // Reports each node id that two processes claim. Returns true if there is one.
-bool ReportDuplicates(const std::vector<NodeHealth>& nodes, std::string& findings) {
+bool ReportDuplicates(const std::vector<NodeHealth>& nodes,
+                      const std::vector<NodeInfo>& non_members, std::string& findings) {
   std::set<std::string> duplicates;
-  for (const NodeHealth& node : nodes) {
-    if (!node.info.ok()) continue;
-    const std::string text = node.info->Text("duplicate_nodes");
+  const auto collect = [&](const NodeInfo& info) {
+    const std::string text = info.Text("duplicate_nodes");
     for (const absl::string_view one : absl::StrSplit(text, ',', absl::SkipEmpty()))
       duplicates.emplace(one);
+  };
+  for (const NodeHealth& node : nodes) {
+    if (node.info.ok()) collect(*node.info);
   }
+  std::ranges::for_each(non_members, collect);
   for (const std::string& duplicate : duplicates) {
     absl::StrAppendFormat(
         &findings, "Two processes claim to be node %s. Stop the one that was replaced.\n",
@@ -271,7 +275,8 @@ bool AllObjectsServe(const std::vector<NodeHealth>& nodes, const Survey& survey,
 }  // namespace
 
 ClusterHealth JudgeCluster(const std::string& cluster_name, std::vector<NodeHealth> nodes,
-                           const std::optional<Survey>& survey) {
+                           const std::optional<Survey>& survey,
+                           const std::vector<NodeInfo>& non_members) {
   const uint64_t format_in_use = NewestFormatInUse(nodes);
   std::map<NodeId, Holdings> holdings;
   std::set<NodeId> reach_all;
@@ -294,7 +299,8 @@ ClusterHealth JudgeCluster(const std::string& cluster_name, std::vector<NodeHeal
   };
   if (answering == 0)
     return does_not_serve("No node could be asked, so the state of the cluster is unknown.\n");
-  const bool has_duplicates = !PLANTED_BUG(kHealthOmitsTwin) && ReportDuplicates(nodes, findings);
+  const bool has_duplicates =
+      !PLANTED_BUG(kHealthOmitsTwin) && ReportDuplicates(nodes, non_members, findings);
   if (!survey.has_value() && reach_all.empty())
     return does_not_serve("The cluster does not serve: no node reaches a quorum for all slots.\n");
   const GroupHealth groups = survey.has_value() ? JudgeGroups(*survey, reach_all) : GroupHealth();

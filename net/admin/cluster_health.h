@@ -35,9 +35,11 @@ struct ClusterHealth {
 };
 
 // Judges the cluster whose members are `nodes`. `survey` is nullopt if no node has reported the
-// members.
+// members. `non_members` are the reports of running nodes without slots. They may be the only nodes
+// that a second process with a member's id has contacted.
 ClusterHealth JudgeCluster(const std::string& cluster_name, std::vector<NodeHealth> nodes,
-                           const std::optional<Survey>& survey);
+                           const std::optional<Survey>& survey,
+                           const std::vector<NodeInfo>& non_members = {});
 
 }  // namespace paxosstore::admin
 

@@ -111,7 +111,12 @@ absl::StatusOr<int> Health(System& system, const std::string& source) {
   std::optional<Survey> survey;
   ASSIGN_OR_RETURN(const NodeConfig named, ClusterNamedBy(system, source));
   const NodeConfig config = WithCurrentMembers(system, named, &survey);
-  const ClusterHealth health = JudgeCluster(config.cluster, AskAll(system, config), survey);
+  std::vector<NodeInfo> non_members;
+  if (survey.has_value()) {
+    for (const auto& [id, view] : survey->AskIdle()) non_members.push_back(view.info);
+  }
+  const ClusterHealth health =
+      JudgeCluster(config.cluster, AskAll(system, config), survey, non_members);
   const std::vector<NodeHealth>& nodes = health.nodes;
   TextTable table({"node", "votes", "keys", "to restore", "in quarantine", "trouble"});
   bool restoring = false;

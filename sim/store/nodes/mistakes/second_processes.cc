@@ -71,16 +71,8 @@ void ExpectBothNamed(Mistake& mistake, const SecondMachine& machine) {
     mistake.desk().Sleep(Milliseconds(200));
     return false;
   };
-  // `health` asks only the members, and the second process dials only the nodes that it knows.
-  const bool meets_member = std::ranges::any_of(mistake.others(), [&](NodeId node) {
-    return !HostInConfig(machine.files.config, node).empty() ||
-           mistake.HasLogged(node, kStopOneOfThem);
-  });
-  if (!mistake.cluster()
-           .tally(kMistakeRefusedName)
-           .ExemptIf(!meets_member, "the second process knows no member"))
-    mistake.Expect(health_names_it, kMistakeRefusedName,
-                   "`paxosctl health` does not warn of its second process at " + address);
+  mistake.Expect(health_names_it, kMistakeRefusedName,
+                 "`paxosctl health` does not warn of its second process at " + address);
   mistake.WriteCounter();
   mistake.Probe(machine.id);
   mistake.Probe(victim);
