@@ -176,6 +176,9 @@ class EntryStore : public StoredObjects, public RowStore {
   // Reads everything that the store has of the object, to find damage while the other replicas are
   // intact. Returns how many bytes these are. REQUIRES: SetHooks was called.
   virtual uint64_t Scrub(std::string_view object) = 0;
+  // Reads a part of the records that the next start would replay, including obsolete ones, and
+  // removes any damage. Successive calls cycle through these records.
+  virtual void ScrubTail() = 0;
 
   // Runs `durable` when all records written so far survive a crash. Errors as for Write.
   virtual void Barrier(Done durable) = 0;

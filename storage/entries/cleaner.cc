@@ -78,6 +78,29 @@ void Cleaner::CheckSuspects() {
   suspects_.clear();
 }
 
+void Cleaner::ScrubNewestSegment() {
+  if (!options_.repair || log_->failed() || log_->segments().empty()) return;
+  const LiveSegment& segment = log_->segments().back();
+  if (segment.number <= damaged_) return;
+  if (std::exchange(scrub_segment_, segment.number) != segment.number ||
+      scrub_offset_ >= segment.end)
+    scrub_offset_ = kFirstGroupAt;
+  SegmentReader reader(&segment.slot, log_->mark());
+  for (const uint64_t end = std::min(segment.end, scrub_offset_ + kStepBytes.value());
+       scrub_offset_ < end;) {
+    const absl::StatusOr<std::optional<SegmentReader::Group>> group =
+        reader.ReadGroup(scrub_offset_);
+    if (!group.ok() && !absl::IsDataLoss(group.status())) return;
+    if (!group.ok() || !group->has_value() || (*group)->header.segment != segment.number) {
+      DECISION(kWholeNode, "finds damage at offset {} of {}", scrub_offset_, segment.slot.name);
+      segment.slot.damaged = true;
+      NoteDamage(segment.number);
+      return StepSoon();
+    }
+    scrub_offset_ = AlignGroup((*group)->header.end());
+  }
+}
+
 void Cleaner::Step() {
   if (!suspects_.empty()) CheckSuspects();
   if (IsRemovingDamage()) log_->CloseSegment(damaged_);

@@ -55,6 +55,9 @@ class Cleaner {
   void NoteDamage(SegmentNumber segment) const {
     if (options_.repair && segment > damaged_) suspects_.insert(segment);
   }
+  // Verifies the next commit groups of the newest segment, and starts over at its end. No other
+  // read finds damage in its obsolete records before a start does.
+  void ScrubNewestSegment();
 
  private:
   uint64_t OwedMax() const;
@@ -89,6 +92,9 @@ class Cleaner {
   mutable std::set<SegmentNumber> suspects_;
   // The newest damaged segment that has to be freed.
   SegmentNumber damaged_;
+  // The position of the next commit group that ScrubNewestSegment verifies.
+  SegmentNumber scrub_segment_;
+  uint64_t scrub_offset_ = kFirstGroupAt;
   // About the oldest segment while it is being cleaned.
   std::optional<SegmentReader> reader_;
   uint64_t offset_ = kFirstGroupAt;

@@ -47,6 +47,7 @@ class LogEntryStore : public EntryStore {
   void WriteState(std::string_view object, const LogState& state, Done durable) override;
   [[nodiscard]] bool Forget(std::string_view object) override;
   uint64_t Scrub(std::string_view object) override;
+  void ScrubTail() override { cleaner_.ScrubNewestSegment(); }
   void Barrier(Done durable) override;
   bool HasRoom() override;
   bool ShortOfRoom() const override { return short_of_room_; }

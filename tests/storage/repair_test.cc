@@ -32,7 +32,7 @@ TEST(Repair, ALogOpensThoughItsSegmentHeaderWasNeverWritten) {
   EXPECT_TRUE(machine.store().Load("k")->recovering);
 }
 
-// Damages the value "rotten" of the object "k", and lets the store find that.
+// Damages the value "rotten" of the object "k", and scrubs that object.
 void DamageAndScrub(Machine& machine) {
   for (const std::string& name : machine.disk().DurableNames()) {
     const size_t at = machine.disk().DurableContents(name, 0, UINT32_MAX)->find("rotten");
@@ -42,6 +42,22 @@ void DamageAndScrub(Machine& machine) {
   machine.store().SetHooks({[](std::string_view) { return std::nullopt; }, [] {}});
   machine.store().Scrub("k");
   machine.RunAll();
+}
+
+TEST(Repair, DamageInAnObsoleteRecordCostsTheVotesUnlessTheTailIsScrubbed) {
+  for (const bool scrubs_tail : {false, true}) {
+    Machine machine(1, Repairing());
+    ASSERT_EQ(machine.Open(), absl::OkStatus());
+    ASSERT_EQ(machine.WriteDurably(Chosen("k", 1, MakeValue(1, "rotten"))), absl::OkStatus());
+    ASSERT_EQ(machine.WriteDurably(Chosen("k", 2, MakeValue(2, "intact"))), absl::OkStatus());
+    machine.RunAll();
+    DamageAndScrub(machine);
+    if (scrubs_tail) machine.store().ScrubTail();
+    machine.RunAll();
+    machine.Crash();
+    ASSERT_EQ(machine.Open(), absl::OkStatus());
+    EXPECT_EQ(machine.store().Load("k")->recovering, !scrubs_tail);
+  }
 }
 
 TEST(Repair, DamageBehindAHintCausesNoCleaning) {

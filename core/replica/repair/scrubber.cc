@@ -19,6 +19,7 @@ constexpr auto kBytesAtOnce = THRESHOLD(kScrubbedBytes, uint64_t{4} << 20);
 
 void Scrubber::Step() {
   if (PLANTED_BUG(kNothingScrubbed)) return;
+  core_->seam.store->ScrubTail();
   bytes_ -= kBytesAtOnce.Cap(bytes_);
   if (bytes_ == 0 && std::exchange(left_, core_->options.scrub_objects) == 0) ReadNext();
 }

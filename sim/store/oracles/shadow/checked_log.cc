@@ -93,6 +93,7 @@ class CheckedLog final : public EntryStore {
   uint64_t durable_upto() const override { return store_->durable_upto(); }
   const Generations& generations() const override { return store_->generations(); }
   uint64_t Scrub(std::string_view object) override { return store_->Scrub(object); }
+  void ScrubTail() override { store_->ScrubTail(); }
   bool HasRoom() override { return store_->HasRoom(); }
   bool ShortOfRoom() const override { return store_->ShortOfRoom(); }
   void LookForRoom() override { store_->LookForRoom(); }
