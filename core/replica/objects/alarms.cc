@@ -119,7 +119,7 @@ void Alarms::OnAlarm(Object& object) {
 
 void Alarms::AskWitnessesAgain(Object& object) {
   ProtocolStep step;
-  object.protocol.AskAgain(core_->NextRound(), /*awaited=*/object.HasQueued(), step);
+  object.protocol.AskAgain(/*awaited=*/object.HasQueued(), step);
   objects_->Do(object, step);
 }
 
@@ -151,8 +151,6 @@ Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set
       return members_->health.AnswerTime(object.log().group());
     case Wait::Kind::kAnswer:
       if (BUGGIFY(kResendAtOnce)) return Microseconds(50);
-      // A new round of vote recovery discards late replies, so its interval is not shortened.
-      if (set.alarm == Alarm::kRecovery) return set.wait.mean;
       return WithJitter(set.wait.mean, object, core_->options);
     case Wait::Kind::kThirdVote:
       return unanimity_->Timeout(core_->Now() - object.host.proposed_at);

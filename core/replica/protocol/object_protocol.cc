@@ -251,7 +251,10 @@ void ObjectProtocol::Regroup(const Group* group, NodeId fixed_owner, ProtocolSte
   Effects fx;
   log_.Regroup(group, fixed_owner, fx);
   Add(std::move(fx), /*again=*/false, step);
-  if (asks_witnesses()) AskWitnesses(recovery_->round, step);
+  if (asks_witnesses()) {
+    recovery_->reports.fill({});
+    AskWitnesses(step);
+  }
   if (!reading()) return;
   read_->reports.fill({});
   read_->reports[group_->self] = OwnReport(log_);
@@ -314,11 +317,13 @@ void ObjectProtocol::StartRecovery(uint64_t round, bool forced, ProtocolStep& st
   CHECK(log_.recovering());
   if (!asks_witnesses()) recovery_.emplace();
   recovery_->forced |= forced;
+  recovery_->round = round;
+  recovery_->reports.fill({});
   resends_ = 0;
-  AskWitnesses(round, step);
+  AskWitnesses(step);
 }
 
-void ObjectProtocol::AskAgain(uint64_t round, bool awaited, ProtocolStep& step) {
+void ObjectProtocol::AskAgain(bool awaited, ProtocolStep& step) {
   alarm_ = Alarm::kNone;
   if (!asks_witnesses()) return;
   if (resends_ == kResendDoublingsMax && !awaited) {
@@ -326,12 +331,12 @@ void ObjectProtocol::AskAgain(uint64_t round, bool awaited, ProtocolStep& step) 
     return recovery_.reset();
   }
   if (resends_ < kResendDoublingsMax) ++resends_;
-  AskWitnesses(round, step);
+  AskWitnesses(step);
 }
 
-void ObjectProtocol::AskWitnesses(uint64_t round, ProtocolStep& step) {
-  recovery_->round = round;
-  recovery_->reports.fill({});
+// Replicas that have reported are asked too, because their state may be what delays the recovery.
+void ObjectProtocol::AskWitnesses(ProtocolStep& step) {
+  const uint64_t round = recovery_->round;
   ReplicaSet others;
   for (ReplicaIndex i = 0; i < group_->size; ++i) others[i] = i != group_->self;
   DECISION(CurrentObject(), "asks nodes {} what it may have voted, in query {}",

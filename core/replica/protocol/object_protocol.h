@@ -147,10 +147,10 @@ class ObjectProtocol {
   // Starts or restarts the recovery of forgotten votes by querying all other replicas; `round`
   // identifies the queries. `forced` means that the operator accepts a possible loss of data.
   void StartRecovery(uint64_t round, bool forced, ProtocolStep& step);
-  // Repeats the queries about forgotten votes under the new number `round`; call it when
-  // Alarm::kRecovery expires. Gives up after several attempts, unless `awaited` says that a request
-  // waits for the object.
-  void AskAgain(uint64_t round, bool awaited, ProtocolStep& step);
+  // Repeats the queries about forgotten votes under the same number, so that late replies still
+  // count; call it when Alarm::kRecovery expires. Gives up after several attempts, unless `awaited`
+  // says that a request waits for the object.
+  void AskAgain(bool awaited, ProtocolStep& step);
   // Records the reply of `from` to a query about votes that this replica may have forgotten.
   // Returns true if this replica may vote again. `forced` means that the operator accepts a
   // possible loss of data.
@@ -170,7 +170,7 @@ class ObjectProtocol {
   void OnChosen(ProtocolStep& step);
   void AskOthers(bool all, ReplicaSet silent, ProtocolStep& step);
   void RepeatPromises(ProtocolStep& step);
-  void AskWitnesses(uint64_t round, ProtocolStep& step);
+  void AskWitnesses(ProtocolStep& step);
   void Set(Alarm alarm, Wait wait, ProtocolStep& step);
   void StopAlarm(ProtocolStep& step);
   Wait ForAnswer() const;

@@ -319,7 +319,7 @@ void SmallReplica::TimeOut(Output* out) {
     return Advance(out);
   }
   if (protocol_.alarm() == Alarm::kRecovery) {
-    protocol_.AskAgain(NextRound(), /*awaited=*/true, step);
+    protocol_.AskAgain(/*awaited=*/true, step);
     return Do(step, out);
   }
   if (protocol_.OnAlarm(step)) CarryOut(std::move(step), out);

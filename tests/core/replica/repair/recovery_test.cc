@@ -38,6 +38,22 @@ TEST(Recovery, AnObjectIsVotedOnOnceAllOthersHaveAnswered) {
   EXPECT_EQ(replica.told_recovered, std::vector<std::string>{"k"});
 }
 
+TEST(Recovery, RepliesCountAfterTheQueryWasRepeated) {
+  ForgetfulReplica replica;
+  replica.recovery.Start(replica.k());
+  ReadReply reply;
+  reply.object = "k";
+  reply.round = replica.core.last_round;
+  for (const NodeId from : {n2, n3}) {
+    replica.network.TakeAll();
+    replica.Run(replica.core.options.resend_after * 2);
+    EXPECT_FALSE(replica.network.Take<ReadQuery>().empty());
+    replica.Hear(from, reply);
+    replica.recovery.Receive(replica.k(), from, reply);
+  }
+  EXPECT_FALSE(replica.k().log().recovering());
+}
+
 TEST(Recovery, WaitsForAValueThatAForgottenVoteMayHaveChosen) {
   ForgetfulReplica replica;
   replica.recovery.Start(replica.k());
