@@ -53,6 +53,19 @@ std::string Encode(const ElementBatch& batch) {
   return out;
 }
 
+uint64_t BytesOfDeletions(std::string_view bytes) {
+  Decoder in(bytes);
+  if (in.Varint() != kFormat || in.Varint() > 1) return 0;
+  uint64_t deletions = 0;
+  ElementOp op;
+  for (uint64_t left = in.Varint(); left > 0; --left) {
+    const size_t before = in.rest().size();
+    if (!DecodeOp(in, op)) break;
+    if (op.kind != ElementOp::Kind::kPut) deletions += before - in.rest().size();
+  }
+  return deletions;
+}
+
 absl::StatusOr<ElementBatch> DecodeElementBatch(std::string_view bytes) {
   ElementBatch batch;
   if (bytes.empty()) return batch;

@@ -44,6 +44,8 @@ uint64_t BytesOf(const ElementBatch& batch);
 std::string Encode(const ElementBatch& batch);
 // Parses the output of Encode. Returns InvalidArgument if `bytes` is not exactly one encoded batch.
 absl::StatusOr<ElementBatch> DecodeElementBatch(std::string_view bytes);
+// Returns how many bytes of the output of Encode describe deletions of elements and of ranges.
+uint64_t BytesOfDeletions(std::string_view bytes);
 
 }  // namespace paxosstore
 

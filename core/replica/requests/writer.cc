@@ -34,6 +34,19 @@ uint64_t EntryBytesMax(const ShardOptions& options, const Batch& batch) {
   return options.object_bytes_max * (restores ? model::kRestoreSizeFactor : 1);
 }
 
+// No log entry is larger than this, even if it only deletes, because it has to fit into a message.
+constexpr uint64_t kAnyEntryBytesMax = model::kRestoreSizeFactor * model::kObjectBytesMax;
+
+bool MayAddData(const Batch& batch) {
+  return std::ranges::any_of(batch.ops, [](const OpPtr& op) {
+    return std::ranges::any_of(op->request.commands, &model::Command::MayGrow);
+  });
+}
+
+uint64_t BytesWithoutDeletions(const Value& value) {
+  return value.payload.size() + value.effects.size() - BytesOfDeletions(value.effects);
+}
+
 // Returns whether the object's name is too long, either for a new object or when it is repeated for
 // each changed element. An existing object with a long name can still be changed and deleted.
 bool IsNameTooLong(const Object& object) {
@@ -259,25 +272,33 @@ ValuePtr Writer::MakeValue(Object& object) {
   return value;
 }
 
-// Returns whether `value` exceeds the size limit. A value that does not grow is allowed, because
-// the limit may have been lowered. The large effects of a restore do not raise the next write's
-// limit.
+// Returns whether `value` exceeds the size limit. Data must be able to shrink, so deletions do not
+// count, nor do the elements that are rewritten by commands that add no data, such as an index.
+// A value that does not grow is allowed, because the limit may have been lowered. The large effects
+// of a restore do not raise the next write's limit.
 bool Writer::TooLarge(const Object& object, const Batch& batch, const Value& value) const {
-  const uint64_t bytes = value.payload.size() + value.effects.size();
+  const uint64_t total = value.payload.size() + value.effects.size();
+  const uint64_t bytes_max = EntryBytesMax(core_->options, batch);
+  if (total <= bytes_max) return false;
+  if (total > kAnyEntryBytesMax) return true;
+  const uint64_t bytes = MayAddData(batch) ? BytesWithoutDeletions(value) : value.payload.size();
   const ValuePtr& before = object.log().chosen_value();
-  const bool grows = before == nullptr || bytes > before->payload.size() + before->effects.size() ||
-                     value.effects.size() > model::kObjectBytesMax;
-  return TRIGGER(bytes > EntryBytesMax(core_->options, batch) && grows, kObjectsGrowForEver);
+  const bool grows = before == nullptr || bytes > BytesWithoutDeletions(*before) ||
+                     bytes - value.payload.size() > model::kObjectBytesMax;
+  return TRIGGER(bytes > bytes_max && grows, kObjectsGrowForEver);
 }
 
 // Refuses a batch whose object would grow too large to send, which would crash its node. If the
 // batch has several requests, they are retried one by one to find the one that exceeds the limit.
 void Writer::RefuseTooLarge(Object& object, Batch batch) {
   SOMETIMES(kObjectTooLarge);
-  const std::string why = IsNameTooLong(object)
-                              ? "the key, or its {tag}, is too long"
-                              : "the key, or the keys that share its {tag}, would hold more than " +
-                                    std::to_string(EntryBytesMax(core_->options, batch)) + " bytes";
+  std::string why = "the key, or the keys that share its {tag}, would hold more than " +
+                    std::to_string(EntryBytesMax(core_->options, batch)) + " bytes";
+  if (IsNameTooLong(object)) {
+    why = "the key, or its {tag}, is too long";
+  } else if (!MayAddData(batch) && object.decoded.elements.changed()) {
+    why = "the request would change too many elements at once, split it into smaller ones";
+  }
   object.requests.too_large = batch.ops.size() > 1;
   Refuse(object, std::move(batch), {Outcome::kRefused, {}, EntryId(), why, /*for_good=*/true});
 }

@@ -1,10 +1,11 @@
-// Oracle "size limit": no log entry grows beyond ShardOptions::object_bytes_max, and a simple
+// Oracle "size limit": no log entry adds more data than ShardOptions::object_bytes_max. A simple
 // write is refused as too large only if it is too large for a state that the object had during
-// the request.
+// the request, and a removal never is.
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "core/elements/element_batch.h"
 #include "core/model/command_table.h"
 #include "core/paxos/value.h"
 #include "core/replica/context/shard_options.h"
@@ -33,6 +34,28 @@ std::optional<uint64_t> AddedBytesMax(const Request& request) {
   return elements == 0 ? BytesOf(request) : 2 * BytesOf(request) + elements * kEntryOverheadMax;
 }
 
+bool IsRemoval(const model::Command& command) {
+  constexpr std::string_view kNames[] = {
+      "del",  "unlink", "getdel", "hdel", "lpop", "rpop",  "lmpop",        "lrem",      "ltrim",
+      "srem", "spop",   "zmpop",  "xack", "xdel", "xtrim", "table.delete", "table.drop"};
+  const std::string_view name = command.spec->name;
+  return name.starts_with("zrem") || name.starts_with("zpop") ||
+         std::ranges::count(kNames, name) > 0;
+}
+
+// Returns whether Redis would refuse the command when its memory is full.
+bool NeedsMemory(const model::Command& command) {
+  return (command.spec->flags & model::kFlagDenyOom) != 0;
+}
+
+// Returns the size that `effects` would have without its deletions.
+uint64_t BytesOfPuts(std::string_view effects) {
+  absl::StatusOr<ElementBatch> batch = DecodeElementBatch(effects);
+  if (!batch.ok()) return effects.size();
+  std::erase_if(batch->ops, [](const ElementOp& op) { return op.kind != ElementOp::Kind::kPut; });
+  return Encode(*batch).size();
+}
+
 class SizeLimit final : public Oracle {
  public:
   static constexpr Needs kNeeds = Needs::kThisBuild;
@@ -40,6 +63,10 @@ class SizeLimit final : public Oracle {
 
   void OnProposing(const Value& value, const Request& request,
                    const std::vector<model::Reply>&) override {
+    if (value.payload.size() + value.effects.size() > bytes_max_) {
+      adds_nothing_.try_emplace({request.object, value.id}, true).first->second &=
+          std::ranges::none_of(request.commands, NeedsMemory);
+    }
     if (!restored_.contains(request.object)) return;
     only_restores_.try_emplace({request.object, value.id}, true).first->second &= request.restores;
   }
@@ -50,10 +77,13 @@ class SizeLimit final : public Oracle {
     if (!entries.emplace(entry, bytes).second) return;
     tally().Judged();
     if (bytes <= bytes_max_) return;
-    if (only_restores_[{object.name, value.id}] && bytes <= bytes_max_ * kRestoredEntryFactor)
-      return;
-    const auto before = entries.find(entry.Previous());
-    if (before == entries.end() || bytes > before->second) {
+    const bool restores = only_restores_[{object.name, value.id}];
+    uint64_t allowed = bytes_max_ * (restores ? kRestoredEntryFactor : 1);
+    if (const auto before = entries.find(entry.Previous()); before != entries.end())
+      allowed = std::max(allowed, before->second);
+    if (bytes <= allowed) return;
+    const uint64_t added = adds_nothing_[{object.name, value.id}] ? 0 : BytesOfPuts(value.effects);
+    if (!tally().ExemptIf(value.payload.size() + added <= allowed, "the excess adds no data")) {
       Fail(object.name + " has grown to " + std::to_string(bytes) + " bytes at entry " +
            ToString(entry) + ", and the limit is " + std::to_string(bytes_max_));
     }
@@ -61,6 +91,7 @@ class SizeLimit final : public Oracle {
 
   void OnRequest(const ServedCall& call, const Request& request) override {
     if (request.restores) restored_.insert(request.object);
+    if (std::ranges::all_of(request.commands, IsRemoval)) removals_.insert(call.ticket);
     const std::optional<uint64_t> added = AddedBytesMax(request);
     if (!added.has_value()) return;
     const std::map<EntryId, uint64_t>& entries = bytes_[request.object];
@@ -68,6 +99,12 @@ class SizeLimit final : public Oracle {
   }
 
   void OnResult(const ServedCall& call, const Result& result) override {
+    if (removals_.erase(call.ticket) > 0) {
+      tally("removals").Judged();
+      if (result.reason.find("would hold more than") != std::string::npos ||
+          result.reason.find("too many elements") != std::string::npos)
+        Fail("a removal from " + call.object + " is refused: " + result.reason);
+    }
     const auto write = writes_.extract(call.ticket);
     if (write.empty() || !result.for_good ||
         result.reason.find("would hold more than") == std::string::npos)
@@ -95,6 +132,9 @@ class SizeLimit final : public Oracle {
   std::set<std::string> restored_;  // the objects for which a client has sent a part of a backup
   // For each value that was proposed for these objects, whether all its requests load a backup.
   std::map<std::pair<std::string, ProposalId>, bool> only_restores_;
+  // For each proposed value above the limit, whether none of its commands may add data.
+  std::map<std::pair<std::string, ProposalId>, bool> adds_nothing_;
+  std::set<uint64_t> removals_;  // the tickets of the open requests that only remove data
 };
 STORE_ORACLE(SizeLimit, "size limit",
              "No log entry grows beyond the size limit, and no write is refused as too large for a "
