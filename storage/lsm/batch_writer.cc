@@ -122,11 +122,12 @@ void BatchWriter::RemoveRanges(std::string_view object, BatchSeq upto) {
 BatchWriter::Effects BatchWriter::EffectsOf(std::string_view object, const ElementBatch& batch,
                                             bool bare) {
   Effects effects;
+  // The names of one entry are in ascending order, so the hint usually saves a search.
   for (const ElementOp& op : batch.ops) {
     if (op.kind == ElementOp::Kind::kPut) {
-      effects.points.insert_or_assign(op.name, op.value);
+      effects.points.insert_or_assign(effects.points.end(), op.name, op.value);
     } else if (op.kind == ElementOp::Kind::kDelete) {
-      effects.points.insert_or_assign(op.name, std::nullopt);
+      effects.points.insert_or_assign(effects.points.end(), op.name, std::nullopt);
     } else if (Before(op.name, op.value)) {
       // What the batch itself has put there: somebody may have seen it at an entry in between, and
       // ask what changed since.
@@ -163,7 +164,6 @@ void BatchWriter::DeleteRange(std::string_view object, const ElementOp& op, Effe
 }
 
 void BatchWriter::Write(std::string_view object, EntryId entry, const Effects& effects, bool bare) {
-  const std::string prefix = ObjectPrefix(object);
   RecordView record;
   record.seq = core_->last;
   record.entry = entry;
@@ -177,12 +177,14 @@ void BatchWriter::Write(std::string_view object, EntryId entry, const Effects& e
     ++core_->new_ranges;
     NoteWideDeletion(object);
   }
+  std::string key = ObjectPrefix(object);
+  const size_t prefix_bytes = key.size();
   for (const auto& [name, value] : effects.points) {
     // Where nothing older counts there is nothing to delete.
     if (bare && !value.has_value()) continue;
     record.deleted = !value.has_value();
     record.value = value.value_or(std::string_view());
-    core_->memtable->Add(Family::kElements, prefix + name, record);
+    core_->memtable->Add(Family::kElements, key.erase(prefix_bytes).append(name), record);
     core_->counted.applied_bytes += name.size() + record.value.size();
   }
 }
