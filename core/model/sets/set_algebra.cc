@@ -56,6 +56,7 @@ Members InterAll(Keyspace& keys, Sources sources) {
   return Intersect(keys, sources, std::numeric_limits<uint64_t>::max());
 }
 
+// Returns the members of all sources in ascending order.
 Members Union(Keyspace& keys, Sources sources) {
   absl::btree_set<std::string> all;
   for (const Scattered& set : Open(keys, sources)) {
@@ -67,12 +68,25 @@ Members Union(Keyspace& keys, Sources sources) {
   return {all.begin(), all.end()};
 }
 
+// Reads the sets that are smaller than the first one, and looks members up in the others. So the
+// cost is at most proportional to the total size of all sets.
 Members Difference(Keyspace& keys, Sources sources) {
   const std::vector<Scattered> sets = Open(keys, sources);
+  std::vector<std::string> smaller;
+  std::vector<const Scattered*> larger;
+  for (size_t i = 1; i < sets.size(); ++i) {
+    if (sets[i].size() < sets[0].size()) {
+      smaller.push_back(sources[i]);
+    } else {
+      larger.push_back(&sets[i]);
+    }
+  }
+  const Members excluded = Union(keys, smaller);
   Members left;
   sets[0].ScanAll([&](std::string_view member, std::string_view) {
-    const bool elsewhere = std::any_of(sets.begin() + 1, sets.end(),
-                                       [&](const Scattered& set) { return set.Has(member); });
+    const bool elsewhere =
+        std::binary_search(excluded.begin(), excluded.end(), member) ||
+        std::ranges::any_of(larger, [&](const Scattered* set) { return set->Has(member); });
     if (!elsewhere) left.emplace_back(member);
     return true;
   });

@@ -99,19 +99,30 @@ std::optional<Reply> ParseCombination(std::string_view name, std::span<const std
 
 using ScoredMembers = absl::btree_map<std::string, Score, std::less<>>;
 
-// Visits the members of a set or sorted set. Returns false if the key holds another type.
-bool Visit(Keyspace& keys, const std::string& key, Scattered::Visit visit) {
+// Visits the elements of `members`, but may leave out those that `wanted` lacks, unless it is null.
+// `visit` may erase the visited member from `wanted`.
+void VisitWanted(const Scattered& members, const ScoredMembers* wanted, Scattered::Visit visit) {
+  // A lookup costs about as much as four steps of a scan.
+  if (wanted == nullptr || wanted->size() * 4 > members.size()) return members.ScanAll(visit);
+  for (const auto& [member, score] : ScoredMembers(*wanted)) {
+    if (const std::optional<std::string> value = members.Get(member)) visit(member, *value);
+  }
+}
+
+// Visits the members of a set or sorted set as VisitWanted does. Returns false if the key holds
+// another type.
+bool Visit(Keyspace& keys, const std::string& key, const ScoredMembers* wanted,
+           Scattered::Visit visit) {
   const KeyEntry* entry = keys.Find(key);
   if (entry == nullptr) return true;
   if (entry->type == KeyType::kSortedSet) {
-    SortedSet(keys, key).members().ScanAll(visit);
+    VisitWanted(SortedSet(keys, key).members(), wanted, visit);
     return true;
   }
   if (entry->type != KeyType::kSet) return false;
   const std::string one = Encode(kScoreOfOne);
-  Scattered(keys, key, KeyType::kSet).ScanAll([&](std::string_view member, std::string_view) {
-    return visit(member, one);
-  });
+  VisitWanted(Scattered(keys, key, KeyType::kSet), wanted,
+              [&](std::string_view member, std::string_view) { return visit(member, one); });
   return true;
 }
 
@@ -137,7 +148,7 @@ std::optional<ScoredMembers> Combine(Keyspace& keys, Combination operation,
   bool first = true;
   for (const size_t i : OrderOf(keys, operation, request)) {
     ScoredMembers next;
-    good &= Visit(keys, request.sources[i], [&](std::string_view member, std::string_view bytes) {
+    const auto take = [&](std::string_view member, std::string_view bytes) {
       std::optional<Score> score = DecodeScore(bytes);
       if (!request.weights.empty()) score = Product(*score, request.weights[i]);
       if (first || operation == Combination::kUnion) score = score.value_or(Score());
@@ -153,7 +164,9 @@ std::optional<ScoredMembers> Combine(Keyspace& keys, Combination operation,
         result.erase(found);
       }
       return true;
-    });
+    };
+    const bool adds = first || operation == Combination::kUnion;
+    good &= Visit(keys, request.sources[i], adds ? nullptr : &result, take);
     if (!first && operation == Combination::kInter) result = std::move(next);
     first = false;
   }

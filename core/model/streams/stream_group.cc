@@ -192,6 +192,17 @@ bool StreamGroup::Acknowledge(StreamId id) {
   return true;
 }
 
+StreamId StreamGroup::FirstPending(bool reverse) const {
+  const std::string all = NameOf(kPending);
+  StreamId first;
+  stream_.items().Scan({.from = all, .to = PrefixEnd(all), .reverse = reverse},
+                       [&](std::string_view name, std::string_view) {
+                         first = DecodeStreamId(name.substr(all.size()));
+                         return false;
+                       });
+  return first;
+}
+
 void StreamGroup::ScanPending(StreamId from, StreamId to, VisitPending visit) const {
   if (from > to) return;
   const std::string all = NameOf(kPending);

@@ -67,6 +67,8 @@ class StreamGroup {
   // Removes an entry from the pending entries. Returns false if it was not pending.
   bool Acknowledge(StreamId id);
 
+  // Returns the least pending id, or the greatest if `reverse` is true; 0-0 if there is none.
+  StreamId FirstPending(bool reverse) const;
   using VisitPending = absl::FunctionRef<bool(StreamId id, const Delivery& delivery)>;
   void ScanPending(StreamId from, StreamId to, VisitPending visit) const;
   using VisitId = absl::FunctionRef<bool(StreamId id)>;

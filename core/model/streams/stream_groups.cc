@@ -232,12 +232,8 @@ Reply SummaryOf(const StreamGroup& group) {
   if (group.head().pending == 0) {
     return Reply::Array({Reply::Integer(0), Reply::Null(), Reply::Null(), Reply::NullArray()});
   }
-  StreamId first, last;
-  group.ScanPending({}, kStreamIdMax, [&](StreamId id, const Delivery&) {
-    if (first == StreamId()) first = id;
-    last = id;
-    return true;
-  });
+  const StreamId first = group.FirstPending(/*reverse=*/false);
+  const StreamId last = group.FirstPending(/*reverse=*/true);
   std::vector<Reply> consumers;
   group.ScanConsumers([&](std::string_view name, const Consumer& consumer) {
     if (consumer.pending > 0) {
@@ -276,20 +272,24 @@ Reply EvaluateXpending(const Command& command, Keyspace& keys) {
   const StreamGroup group(stream, args[1]);
   if (!group.exists()) return NoSuchKeyOrGroupError(args[0], args[1]);
   if (whole) return SummaryOf(group);
-  const std::string_view consumer =
-      args.size() == at + 4 ? ArgAt(args, at + 3) : std::string_view();
   const int64_t now_ms = keys.now_ms().value_or(0);
   std::vector<Reply> entries;
   if (*count <= 0) return Reply::Array({});
-  group.ScanPending(*from, *to, [&](StreamId id, const Delivery& delivery) {
+  const auto take = [&](StreamId id, const Delivery& delivery) {
     const int64_t idle = std::max<int64_t>(now_ms - delivery.at_ms, 0);
-    const bool wanted = args.size() != at + 4 || delivery.consumer == consumer;
-    if (!wanted || idle < *idle_ms) return true;
+    if (idle < *idle_ms) return true;
     entries.push_back(
         Reply::Array({Reply::Bulk(ToString(id)), Reply::Bulk(delivery.consumer),
                       Reply::Integer(idle), Reply::Integer(static_cast<int64_t>(delivery.times))}));
     return std::ssize(entries) < *count;
-  });
+  };
+  if (args.size() == at + 4) {
+    group.ScanPendingOf(args.back(), *from, [&](StreamId id) {
+      return id <= *to && take(id, group.FindPending(id).value_or(Delivery()));
+    });
+  } else {
+    group.ScanPending(*from, *to, take);
+  }
   return Reply::Array(std::move(entries));
 }
 
