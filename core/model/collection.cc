@@ -5,6 +5,7 @@
 #include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/model/element_name.h"
 
 namespace paxosstore::model {
@@ -48,6 +49,20 @@ void Collection::RemoveRange(std::string_view from, std::string_view to, uint64_
   const uint64_t id = entry->collection;
   keys_.elements().DeleteRange(ElementName(id, from), ElementName(id, to));
   CountRemoved(entry, count);
+}
+
+void Collection::RemoveRun(std::span<const std::string> names, bool counts) {
+  // A deleted range makes later reads more expensive, and its two bounds are as long as names.
+  constexpr auto kListedMax = THRESHOLD(kListedRemovals, size_t{256});
+  if (names.size() > kListedMax || (names.size() > 2 && AreTooLongToList(names)))
+    return RemoveRange(names.front(), names.back() + '\0', counts ? names.size() : 0);
+  for (const std::string& name : names) Remove(name, counts);
+}
+
+bool Collection::AreTooLongToList(std::span<const std::string> names) {
+  size_t bytes = 0;
+  for (const std::string& name : names) bytes += name.size();
+  return bytes > THRESHOLD(kListedRemovalBytes, size_t{1} << 20);
 }
 
 void Collection::CountRemoved(KeyEntry* entry, uint64_t count) {

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -44,6 +45,11 @@ class Collection {
   void Remove(std::string_view name, bool counts = true);
   // Removes the `count` elements that lie in from <= name < to.
   void RemoveRange(std::string_view from, std::string_view to, uint64_t count);
+  // Removes the elements `names`, as one range if they are many or long. `counts` is as for Remove.
+  // REQUIRES: the elements exist, are in ascending order, and have no other element between them.
+  void RemoveRun(std::span<const std::string> names, bool counts = true);
+  // Returns whether `names` have so many bytes that a log entry should not list them.
+  static bool AreTooLongToList(std::span<const std::string> names);
 
   // A callback that receives each scanned element, named without the collection id prefix. It
   // returns false to stop the scan.

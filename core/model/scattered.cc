@@ -8,6 +8,7 @@
 #include "core/base/imports.h"
 #include "core/base/place.h"
 #include "core/base/threshold.h"
+#include "core/model/element_name.h"
 
 namespace paxosstore::model {
 namespace {
@@ -30,6 +31,18 @@ class Draws {
  private:
   uint64_t state_;
 };
+
+// Removes the element whose stored name begins with `place`, as a range. Returns false and does
+// nothing if several names have the same hash, or if no range ends behind `place`.
+bool RemoveIfAlone(Collection& items, const std::string& place) {
+  const std::string end = PrefixEnd(place);
+  if (end.empty()) return false;
+  int found = 0;
+  items.Scan({.from = place, .to = end},
+             [&](std::string_view, std::string_view) { return ++found < 2; });
+  if (found == 1) items.RemoveRange(place, end, 1);
+  return found == 1;
+}
 
 }  // namespace
 
@@ -54,6 +67,20 @@ void Scattered::Put(std::string_view name, std::string value, bool is_new) {
 }
 
 bool Scattered::Delete(std::string_view name) { return items_.Delete(Stored(name)); }
+
+void Scattered::RemoveAll(std::span<const std::string> names) {
+  // Listing a name of up to this length takes little more space than the two bounds of a range.
+  constexpr auto kShortName = THRESHOLD(kListedMemberBytes, size_t{40});
+  const bool is_large = Collection::AreTooLongToList(names);
+  for (const std::string& name : names) {
+    const std::string stored = Stored(name);
+    const size_t place_bytes = stored.size() - name.size();
+    if (is_large && name.size() > kShortName &&
+        RemoveIfAlone(items_, stored.substr(0, place_bytes)))
+      continue;
+    items_.Remove(stored);
+  }
+}
 
 void Scattered::ScanStored(uint64_t place, Collection::Visit visit) const {
   const std::string from = prefix_ + ToBigEndian(place);

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,6 +49,9 @@ class Scattered {
   void Put(std::string_view name, std::string value, bool is_new);
   // Deletes an element. Returns false if it did not exist.
   bool Delete(std::string_view name);
+  // Deletes the elements `names`. If that is much data, the log entry has only the hashes of long
+  // names. REQUIRES: the elements exist and are distinct.
+  void RemoveAll(std::span<const std::string> names);
 
   // A callback that receives an element's name and value, and returns false to stop.
   using Visit = Collection::Visit;

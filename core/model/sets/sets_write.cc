@@ -45,7 +45,7 @@ Reply EvaluateSpop(const Command& command, Keyspace& keys) {
   const std::vector<std::string> gone = MUTATE(
       kOthersTakenThanTold, picked, set.Pick(static_cast<uint64_t>(*count), args.size() + seed));
   DECISION(CurrentObject(), "pops the members {} of set {}", gone, command.args[0]);
-  for (const std::string& member : gone) set.Delete(member);
+  set.RemoveAll(gone);
   return several ? Reply::Set(Bulks(std::move(picked))) : FirstBulk(std::move(picked));
 }
 

@@ -87,7 +87,7 @@ SortedSet::Part MemberRange::In(const SortedSet& set, bool reverse) const {
     last = std::min(last_ < 0 ? last_ + size : last_, size - 1);
     if (reverse) first = size - 1 - std::exchange(last, size - 1 - first);
   } else {
-    const Score lowest = MemberAt(set, 0).second;
+    const Score lowest = by_ == By::kName ? MemberAt(set, 0).second : Score();
     const bool by_name_alone = by_ == By::kName && !HaveOneScore(set);
     const auto rank_of = [&](const std::optional<Bound>& bound) {
       if (!bound.has_value()) return size;

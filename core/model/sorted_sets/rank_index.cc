@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <vector>
 
 #include "core/base/codec.h"
 #include "core/base/imports.h"
@@ -89,17 +90,22 @@ void RankIndex::Added(std::string_view position, uint64_t size) {
   levels_ = std::max(levels_, own);
 }
 
-void RankIndex::Removed(std::string_view position) {
-  const uint32_t own = LevelOf(position);
+// On each level, the marker before the removed elements takes over the counts of their markers.
+void RankIndex::Removed(std::span<const std::string> names) {
+  std::vector<std::string_view> marked;
+  for (const std::string_view name : names) {
+    if (LevelOf(name.substr(1)) > 0) marked.push_back(name.substr(1));
+  }
   for (uint32_t level = 1; level <= levels_; ++level) {
-    const Marker marker = LastBefore(level, position);
-    uint64_t count = marker.count - 1;
-    if (level <= own) {
-      const std::string name = NameOf(level, position);
-      count += CountIn(items_.Get(name).value_or(""));
-      items_.Remove(name, /*counts=*/false);
+    Marker before = LastBefore(level, std::string_view(names.front()).substr(1));
+    std::vector<std::string> markers;
+    for (const std::string_view position : marked) {
+      markers.push_back(NameOf(level, position));
+      before.count += CountIn(items_.Get(markers.back()).value_or(""));
     }
-    Put(level, marker.position, count);
+    items_.RemoveRun(markers, /*counts=*/false);
+    Put(level, before.position, before.count - names.size());
+    std::erase_if(marked, [level](std::string_view one) { return LevelOf(one) == level; });
   }
 }
 

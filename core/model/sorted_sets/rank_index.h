@@ -9,6 +9,7 @@
 #define PAXOSSTORE_CORE_MODEL_SORTED_SETS_RANK_INDEX_H_
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -26,10 +27,12 @@ class RankIndex {
       : items_(items), elements_(elements), markers_(markers), levels_(levels) {}
   uint32_t levels() const { return levels_; }
 
-  // These update the index after the element with the sort key `position` was added or removed.
-  // `size` is the number of elements, including the new one.
+  // Updates the index after the element with the sort key `position` was added. `size` is the
+  // number of elements, including the new one.
   void Added(std::string_view position, uint64_t size);
-  void Removed(std::string_view position);
+  // Updates the index after the elements `names` were removed. REQUIRES: `names` is not empty and
+  // in ascending order, and no other element lies between them.
+  void Removed(std::span<const std::string> names);
 
   // Returns the number of elements that sort before the sort key `position`.
   uint64_t RankOf(std::string_view position) const;

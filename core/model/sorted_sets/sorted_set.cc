@@ -50,10 +50,10 @@ void SortedSet::Put(std::string_view member, Score score) {
            before);
   members_.Put(member, Encode(score), /*is_new=*/!before.has_value());
   if (before.has_value()) {
-    const std::string old = PositionOf(*before, member);
+    const std::string old = Stored(PositionOf(*before, member));
     if (!PLANTED_BUG(kOldScoreStays)) {
-      members_.items().Remove(Stored(old), /*counts=*/false);
-      ranks_.Removed(old);
+      members_.items().Remove(old, /*counts=*/false);
+      ranks_.Removed({&old, 1});
     }
   }
   const std::string position = PositionOf(score, member);
@@ -64,15 +64,27 @@ void SortedSet::Put(std::string_view member, Score score) {
   }
 }
 
-bool SortedSet::Remove(std::string_view member) {
-  const std::optional<Score> score = ScoreOf(member);
-  if (!score.has_value()) return false;
-  DECISION(CurrentObject(), "removes member {} with score {} from {}", member, score, key_);
-  const std::string position = PositionOf(*score, member);
-  members_.items().Remove(Stored(position), /*counts=*/false);
-  if (!PLANTED_BUG(kRanksCountRemoved)) ranks_.Removed(position);
-  members_.Delete(member);  // deleting the last member also deletes the index
-  return true;
+void SortedSet::RemoveRun(std::span<const std::string> run) {
+  std::vector<std::string> members;
+  members.reserve(run.size());
+  for (const std::string_view stored : run) {
+    members.emplace_back(stored.substr(1 + kScoreBytes));
+    DECISION(CurrentObject(), "removes member {} with score {} from {}", members.back(),
+             DecodeScore(stored.substr(1)), key_);
+  }
+  members_.items().RemoveRun(run, /*counts=*/false);
+  if (!PLANTED_BUG(kRanksCountRemoved)) ranks_.Removed(run);
+  members_.RemoveAll(members);  // deleting the last member also deletes the index
+}
+
+void SortedSet::RemovePart(Part part, bool reverse, Visit visit) {
+  std::vector<std::string> run;
+  Scan(part, reverse, [&](std::string_view member, Score score) {
+    run.push_back(Stored(Encode(score)).append(member));
+    return visit(member, score);
+  });
+  if (reverse) std::ranges::reverse(run);
+  if (!run.empty()) RemoveRun(run);
 }
 
 // Removes in descending order. Each removal searches for the markers before it, and in ascending
@@ -80,13 +92,12 @@ bool SortedSet::Remove(std::string_view member) {
 uint64_t SortedSet::RemoveAll(std::span<const std::string> members) {
   std::vector<std::string> positions;
   for (const std::string& member : members) {
-    if (const auto score = ScoreOf(member)) positions.push_back(PositionOf(*score, member));
+    if (const auto score = ScoreOf(member)) positions.push_back(Stored(PositionOf(*score, member)));
   }
   std::ranges::sort(positions, std::greater());
-  uint64_t removed = 0;
-  for (const std::string_view position : positions)
-    removed += Remove(position.substr(kScoreBytes)) ? 1 : 0;
-  return removed;
+  positions.erase(std::unique(positions.begin(), positions.end()), positions.end());
+  for (const std::string& position : positions) RemoveRun({&position, 1});
+  return positions.size();
 }
 
 uint64_t SortedSet::RankOf(Score score, std::string_view member) const {

@@ -37,10 +37,7 @@ class SortedSet {
   std::optional<Score> ScoreOf(std::string_view member) const;
   // Adds the member, or changes its score.
   void Put(std::string_view member, Score score);
-  // Removes a member. Returns false if it did not exist.
-  bool Remove(std::string_view member);
-  // Removes the given members and returns how many of them existed. For many members, this is much
-  // faster than calling Remove for each.
+  // Removes the given members and returns how many of them existed.
   uint64_t RemoveAll(std::span<const std::string> members);
 
   // Returns the rank that a member with this score and name has, or would have.
@@ -54,8 +51,14 @@ class SortedSet {
   // Visits the members of `part` in ascending or descending order, until `visit` returns false.
   // REQUIRES: `part` lies within the set.
   void Scan(Part part, bool reverse, Visit visit) const;
+  // Visits the members of `part` as Scan does, and then removes those that it has visited.
+  void RemovePart(Part part, bool reverse, Visit visit);
 
  private:
+  // Removes the members whose elements in the score order are `run`. REQUIRES: as for
+  // Collection::RemoveRun, and `run` is not empty.
+  void RemoveRun(std::span<const std::string> run);
+
   Keyspace& keys_;
   const std::string_view key_;
   Scattered members_;

@@ -127,13 +127,13 @@ Reply RemoveIn(const Command& command, Keyspace& keys, By by) {
   if (error.has_value()) return *std::move(error);
   SortedSet set(keys, command.args[0]);
   if (set.wrong_type()) return WrongTypeError();
-  std::vector<std::string> gone;
-  set.Scan(range.In(set), false, [&](std::string_view member, Score) {
-    gone.emplace_back(member);
-    return true;
-  });
-  set.RemoveAll(gone);
-  return Reply::Integer(std::ssize(gone));
+  const SortedSet::Part part = range.In(set);
+  if (part.count == set.size()) {
+    keys.Erase(command.args[0]);
+  } else {
+    set.RemovePart(part, /*reverse=*/false, [](std::string_view, Score) { return true; });
+  }
+  return Reply::Integer(static_cast<int64_t>(part.count));
 }
 
 }  // namespace

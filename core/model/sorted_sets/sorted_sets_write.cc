@@ -115,15 +115,13 @@ Reply EvaluateZrem(const Command& command, Keyspace& keys) {
 // Pops up to `count` members and returns: member, score, member, score ...
 std::vector<Reply> PopFrom(SortedSet& set, uint64_t count, bool highest) {
   const uint64_t popped = std::min(count, set.size());
-  std::vector<std::string> members;
   std::vector<Reply> pairs;
-  set.Scan({highest ? set.size() - popped : 0, popped}, highest,
-           [&](std::string_view member, Score score) {
-             pairs.push_back(Reply::Bulk(members.emplace_back(member)));
-             pairs.push_back(Reply::Double(ToString(score)));
-             return true;
-           });
-  set.RemoveAll(members);
+  set.RemovePart({highest ? set.size() - popped : 0, popped}, highest,
+                 [&](std::string_view member, Score score) {
+                   pairs.push_back(Reply::Bulk(std::string(member)));
+                   pairs.push_back(Reply::Double(ToString(score)));
+                   return true;
+                 });
   return pairs;
 }
 

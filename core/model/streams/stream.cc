@@ -88,12 +88,15 @@ bool Stream::Delete(StreamId id) {
   return true;
 }
 
-void Stream::Trim(StreamId id) {
-  items_.Remove(NameOf(id));
+void Stream::Trim(std::span<const StreamId> ids) {
+  if (ids.empty()) return;
+  std::vector<std::string> names;
+  for (const StreamId id : ids) names.push_back(NameOf(id));
+  items_.RemoveRun(names);
   StreamHead head = head_;
-  if (!PLANTED_BUG(kTrimKeepsLength)) --head.length;
-  DECISION(CurrentObject(), "trims entry {} from a stream, whose length goes from {} to {}", id,
-           head_.length, head.length);
+  if (!PLANTED_BUG(kTrimKeepsLength)) head.length -= ids.size();
+  DECISION(CurrentObject(), "trims a stream up to entry {}, so its length goes from {} to {}",
+           ids.back(), head_.length, head.length);
   SetHead(head);
 }
 

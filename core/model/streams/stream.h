@@ -55,9 +55,9 @@ class Stream {
   void Append(StreamId id, std::span<const std::string> fields);
   // Deletes an entry. Returns false if it did not exist.
   bool Delete(StreamId id);
-  // Deletes the oldest entry, whose id is `id`. Unlike Delete, this leaves no gap between entries,
-  // so StreamHead::greatest_deleted does not change. REQUIRES: the entry exists.
-  void Trim(StreamId id);
+  // Deletes the oldest entries, whose ids are `ids` in ascending order. Unlike Delete, this leaves
+  // no gap between entries, so StreamHead::greatest_deleted does not change.
+  void Trim(std::span<const StreamId> ids);
   // Returns the entry's fields and values, or nullopt if there is no such entry.
   std::optional<std::vector<std::string>> Get(StreamId id) const;
   // Visits the entries in [from, to], ascending or descending, until `visit` returns false.

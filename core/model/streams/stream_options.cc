@@ -130,19 +130,23 @@ uint64_t Trim(Stream& stream, const TrimOptions& options) {
     const uint64_t limit = options.limit.value_or(kTrimLimitUsual);
     if (limit > 0) most = std::min(most, limit);
   }
-  std::vector<StreamId> gone;
-  stream.Scan({}, kStreamIdMax, false, [&](StreamId id, const std::vector<std::string>&) {
-    if (gone.size() >= most || (options.least.has_value() && id >= *options.least)) return false;
-    gone.push_back(id);
-    return true;
-  });
-  if (options.about) {
+  const auto round_down = [&](uint64_t count) -> uint64_t {
+    if (!options.about) return count;
     // This many entries of the first block were removed earlier.
     const uint64_t before = (stream.head().added - length) % kTrimmedTogether;
-    const uint64_t full = (before + gone.size()) / kTrimmedTogether * kTrimmedTogether;
-    gone.resize(full > before ? full - before : 0);
-  }
-  for (const StreamId id : gone) stream.Trim(id);
+    const uint64_t full = (before + count) / kTrimmedTogether * kTrimmedTogether;
+    return full > before ? full - before : 0;
+  };
+  most = round_down(std::min(most, length));
+  if (most == 0) return 0;
+  std::vector<StreamId> gone;
+  stream.Scan({}, kStreamIdMax, false, [&](StreamId id, const std::vector<std::string>&) {
+    if (options.least.has_value() && id >= *options.least) return false;
+    gone.push_back(id);
+    return gone.size() < most;
+  });
+  gone.resize(round_down(gone.size()));
+  stream.Trim(gone);
   return gone.size();
 }
 
