@@ -5,8 +5,7 @@
 //   const CostMeter meter;
 //   while (HasWork() && meter.spent() < kSliceCost) Step();
 //
-// The simulator turns these costs into virtual time. docs/SIMULATOR.md describes their calibration.
-// Include this header only in .cc files, so that a new calibration rebuilds little.
+// The simulator turns these costs into virtual time. sim/store/README.md has their calibration.
 #ifndef PAXOSSTORE_CORE_BASE_COST_H_
 #define PAXOSSTORE_CORE_BASE_COST_H_
 
@@ -20,14 +19,18 @@ using paxsim::Spend;
 // The cost of sending or of receiving one message between nodes, without its bytes.
 inline constexpr paxsim::Duration kMessageCost = paxsim::Nanoseconds(4'000);
 // The cost of evaluating one command, without its elements and bytes.
-inline constexpr paxsim::Duration kCommandCost = paxsim::Nanoseconds(2'000);
+inline constexpr paxsim::Duration kCommandCost = paxsim::Nanoseconds(1'000);
+// The cost of parsing, routing and answering one request of a client.
+inline constexpr paxsim::Duration kRequestCost = paxsim::Nanoseconds(2'500);
+// The cost of casting one vote and appending it to the log, without its bytes.
+inline constexpr paxsim::Duration kRecordCost = paxsim::Nanoseconds(1'700);
 // The cost of copying one byte and computing its checksum.
 inline constexpr paxsim::Duration kByteCost = paxsim::Nanoseconds(1);
 // The costs of reading and of writing one element of a collection, without its bytes.
-inline constexpr paxsim::Duration kElementReadCost = paxsim::Nanoseconds(500);
+inline constexpr paxsim::Duration kElementReadCost = paxsim::Nanoseconds(1'000);
 inline constexpr paxsim::Duration kElementWriteCost = paxsim::Nanoseconds(1'000);
 // The cost of one instruction of a Lua script.
-inline constexpr paxsim::Duration kScriptStepCost = paxsim::Nanoseconds(15);
+inline constexpr paxsim::Duration kScriptStepCost = paxsim::Nanoseconds(5);
 // The cost of the server's side of one TLS handshake.
 inline constexpr paxsim::Duration kHandshakeCost = paxsim::Microseconds(1'000);
 

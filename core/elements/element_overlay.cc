@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/elements/removed_run.h"
 
 namespace paxosstore {
@@ -102,6 +103,7 @@ bool ElementOverlay::Failed(const absl::Status& status) {
 }
 
 bool ElementOverlay::Count(std::string_view value) {
+  Spend(kByteCost, value.size());
   constexpr size_t kLargeBytes = 512;
   if (every_ == 0) return true;
   const size_t counts = 1 + value.size() / kLargeBytes;
@@ -116,6 +118,7 @@ bool ElementOverlay::Count(std::string_view value) {
 }
 
 std::optional<std::string> ElementOverlay::Get(std::string_view name) {
+  Spend(kElementReadCost);
   if (!status_.ok()) return std::nullopt;
   if (auto it = changes_.find(name); it != changes_.end()) return it->second;
   if (beneath() == nullptr || ranges_.Find(name) != nullptr) return std::nullopt;
@@ -126,6 +129,7 @@ std::optional<std::string> ElementOverlay::Get(std::string_view name) {
 }
 
 void ElementOverlay::Put(std::string_view name, std::string value) {
+  Spend(kElementWriteCost + kByteCost * std::ssize(value));
   if (grown_ > grown_max_) return GiveUp();
   Save(name);
   empty_.Remove(name);
@@ -137,6 +141,7 @@ void ElementOverlay::Put(std::string_view name, std::string value) {
 }
 
 void ElementOverlay::Delete(std::string_view name) {
+  Spend(kElementWriteCost);
   Save(name);
   if (beneath() != nullptr && ranges_.Find(name) == nullptr) {
     changes_.insert_or_assign(std::string(name), std::nullopt);
@@ -176,6 +181,7 @@ void ElementOverlay::ScanPart(std::string_view from, std::string_view to, bool b
   while (status_.ok() && IsBeforeEnd(from, to)) {
     const std::string* skip_to = nullptr;
     const auto take = [&](std::string_view name, std::optional<std::string_view> value) {
+      Spend(kElementReadCost);
       if (!value.has_value()) {
         skip_to = run.Pass(name);
         return skip_to == nullptr;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
@@ -76,6 +77,7 @@ Keyspace::Keyspace(ObjectState& state, ElementOverlay& elements, std::string_vie
 }
 
 Reply Keyspace::Run(const Command& command) {
+  Spend(kCommandCost);
   const bool may_grow = command.MayGrow();
   const uint64_t before = may_grow ? StringBytesOf(command, table_) : 0;
   Reply reply = command.spec->evaluate(command, *this);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/prefetch.h"
@@ -229,6 +230,9 @@ void LogEntryStore::WriteGenerations(const Generations& generations, Done durabl
 }
 
 void LogEntryStore::Write(const EntryRecord& record, Done durable) {
+  Spend(kRecordCost);
+  if (record.value != nullptr)
+    Spend(kByteCost, record.value->payload.size() + record.value->effects.size());
   Directory::Object& object = FindOrAdd(record.object, record.handle, *directory_);
   Prefetch(&object);
   Append(object,
@@ -239,6 +243,7 @@ void LogEntryStore::Write(const EntryRecord& record, Done durable) {
 
 RowMemory& LogEntryStore::WriteVote(std::string_view name, StoreHandle* handle, const RowVote& vote,
                                     const ValueView& value) {
+  Spend(kRecordCost);
   Directory::Object& object = FindOrAdd(name, handle, *directory_);
   Append(object,
          {EntryRecord::Kind::kAccept, name, vote.entry, vote.previous_is_chosen, vote.ballot,

@@ -11,6 +11,8 @@
 #include <lua5.1/lua.hpp>
 #include <string_view>
 
+#include "core/base/cost.h"
+
 namespace paxosstore::model {
 
 class LuaState {
@@ -43,6 +45,8 @@ class LuaState {
   // the total exceeds the work limit.
   void Charge(lua_State* state, uint64_t work) {
     work_ += work;
+    Spend(kScriptStepCost, work_ - declared_work_);
+    declared_work_ = work_;
     if (exhausted()) Stop(state);
   }
   bool exhausted() const { return work_ > kWorkMax; }
@@ -63,6 +67,7 @@ class LuaState {
 
   size_t bytes_ = 0;
   uint64_t work_ = 0;
+  uint64_t declared_work_ = 0;  // the part of `work_` whose cost has been declared
   const char* exceeded_ = nullptr;
   lua_State* state_;
 };

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
@@ -156,6 +157,7 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
   object.engine.unapplied.clear();
   object.engine.has_data = true;
   ++core_->stats.engine_writes;
+  Spend(kElementWriteCost, batch.ops.size());
   absl::Status applied = ends_import ? core_->engine.FinishImport(object.name, entry, batch)
                                      : core_->engine.Apply(object.name, entry, batch);
   if (!applied.ok()) {
