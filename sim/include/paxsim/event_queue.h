@@ -3,6 +3,7 @@
 // One queue serves the whole simulated world. Events run in the order of (time, order of
 // scheduling); nothing else decides. Each event belongs to an actor. When an actor is killed, its
 // events are dropped; while it is paused, they wait. This is the whole crash model.
+// An actor may also have a speed. Then each event keeps it busy, and its later events wait.
 //
 // This code is the hot path of every campaign. Events for the current time wait in a FIFO queue,
 // all others in a heap. The elements of both are 16 bytes and trivially copyable; the callables
@@ -15,11 +16,13 @@
 #define PAXSIM_EVENT_QUEUE_H_
 
 #include <paxsim/determinism_hash.h>
+#include <paxsim/runtime/cost.h>
 #include <paxsim/runtime/executor.h>
 #include <paxsim/runtime/time.h>
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
@@ -75,6 +78,13 @@ class EventQueue {
   void Pause(ActorId actor);
   void Resume(ActorId actor);
   bool paused(ActorId actor) const { return actors_[actor.value()].paused; }
+  // Makes each further event of the actor take `factor` times the costs that it declares
+  // (runtime/cost.h). With 0, the default, events take no time. The clock stands still during an
+  // event, and the actor is busy afterwards. What the event schedules for another actor, such as a
+  // message, is late by the work that the event has done until then.
+  void SetSlowness(ActorId actor, uint32_t factor);
+  // Returns the time at which the actor has finished the events that it has begun.
+  Instant busy_until(ActorId actor) const { return actors_[actor.value()].busy_until; }
 
   // --- Events ---
 
@@ -104,6 +114,8 @@ class EventQueue {
 
   // Returns the actor whose event is running, or ran last.
   ActorId running() const { return running_; }
+  // Returns how long that event has waited, because its actor was busy or paused.
+  Duration waited() const { return waited_; }
   // The number of events that have run, and the number that are waiting.
   uint64_t dispatched() const { return dispatched_; }
   size_t pending() const { return live_; }
@@ -136,11 +148,15 @@ class EventQueue {
     EventKind kind = EventKind::kWorld;
     OnKill on_kill = OnKill::kDrop;
   };
+  static constexpr Instant kNeverBusy{-1};
   struct Actor {
     std::string name;
     Life life;
     bool paused = false;
-    std::vector<Element> deferred;  // events whose time came during a pause, in order
+    uint32_t slowness = 0;
+    Instant busy_until = kNeverBusy;
+    // The events whose time came while the actor was paused or busy, in order.
+    std::deque<Element> deferred = {};
   };
   static constexpr int kSlotBits = 24;
   static constexpr uint64_t kSlotMask = (uint64_t{1} << kSlotBits) - 1;
@@ -158,8 +174,12 @@ class EventQueue {
   const Element* First() const;
   void Remove(const Element* first);
   // Returns the entry of the earliest event that may run, or nullptr if there is none. On the way,
-  // removes the entries of cancelled events and defers those of paused actors.
+  // removes the entries of cancelled events and defers those of paused or busy actors.
   const Element* Settle();
+  // Returns `first`, which may be null, unless a busy actor can run a deferred event before it.
+  const Element* PreferDeferred(const Element* first);
+  // Returns the time that the current event has taken so far.
+  Duration Elapsed() const { return meter_.spent() * running_slowness_; }
   void Dispatch(const Element* first);
   void CompactIfMostlyStale();
   EventRecord RecordOf(const Slot& slot, Instant time) const;
@@ -179,6 +199,12 @@ class EventQueue {
   std::vector<Slot> slots_;
   std::vector<uint32_t> free_slots_;
   std::vector<Actor> actors_;
+  std::vector<ActorId> timed_;  // the actors that have had a slowness
+  // The deferred event that PreferDeferred has returned, with the time at which it can run.
+  Element next_deferred_ = {};
+  CostMeter meter_;                // the costs of the current event
+  uint32_t running_slowness_ = 0;  // the slowness of the current event, or 0 between events
+  Duration waited_;
   std::vector<EventRecord>* records_ = nullptr;
 };
 

@@ -114,7 +114,11 @@ class Simulation : private DecisionSink {
   void SetAllLinks(const LinkOptions& options) { network_.SetAllLinks(options); }
   void HealNetwork();
 
-  // --- Clocks and disks ---
+  // --- Processors, clocks and disks ---
+  //
+  // Sets the speed of a machine: work takes `factor` times its declared cost (runtime/cost.h). With
+  // 0, the default, it takes no time. Each host of the machine has one processor.
+  void SetSlowness(NodeId machine, uint32_t factor);
   virtual void SetDrift(NodeId node, PartsPerMillion drift) { clock(node).SetDrift(drift); }
   virtual void JumpWall(NodeId node, Duration by) { clock(node).JumpWall(by); }
   void StallDisk(NodeId node, Duration length);

@@ -19,7 +19,7 @@ EventQueue::EventQueue(DeterminismHash* hash) : hash_(hash) { AddActor("world");
 EventQueue::~EventQueue() = default;
 
 ActorId EventQueue::AddActor(std::string name) {
-  actors_.push_back({std::move(name), Life(1), false, {}});
+  actors_.push_back({std::move(name), Life(1)});
   return ActorId(static_cast<uint32_t>(actors_.size() - 1));
 }
 
@@ -33,6 +33,7 @@ void EventQueue::Kill(ActorId actor) {
   CHECK(actor != kWorld);
   Resume(actor);
   actors_[actor.value()].life = actors_[actor.value()].life.Next();
+  actors_[actor.value()].busy_until = kNeverBusy;
   // A work's destructor may call back into the queue; each is destroyed after its slot is free.
   for (size_t i = 0; i < slots_.size(); ++i) {
     const Slot& slot = slots_[i];
@@ -58,6 +59,13 @@ void EventQueue::Resume(ActorId actor) {
   resumed.deferred.clear();
 }
 
+void EventQueue::SetSlowness(ActorId actor, uint32_t factor) {
+  CHECK_LT(actor.value(), actors_.size());
+  CHECK(actor != kWorld);
+  actors_[actor.value()].slowness = factor;
+  if (factor > 0 && std::ranges::count(timed_, actor) == 0) timed_.push_back(actor);
+}
+
 uint32_t EventQueue::TakeSlot() {
   if (free_slots_.empty()) {
     CHECK_LT(slots_.size(), size_t{1} << kSlotBits);
@@ -70,6 +78,10 @@ uint32_t EventQueue::TakeSlot() {
 }
 
 TimerId EventQueue::Schedule(Instant at, ActorId actor, EventKind kind, Work work, OnKill on_kill) {
+  // The simulator's own reactions, such as a crash after a message, come at once.
+  if (running_slowness_ > 0 && actor != running_ && actor != kWorld) [[unlikely]] {
+    at = std::max(at, now_) + Elapsed();
+  }
   const uint32_t index = TakeSlot();
   Slot& slot = slots_[index];
   slot.work = std::move(work);
@@ -171,21 +183,44 @@ const EventQueue::Element* EventQueue::Settle() {
     const Slot& slot = SlotOf(first->key);
     if (slot.key == first->key) [[likely]] {
       Actor& actor = actors_[slot.actor.value()];
-      if (!actor.paused) [[likely]] {
-        return first;
+      if (!actor.paused && first->time > actor.busy_until.ns) [[likely]] {
+        return timed_.empty() ? first : PreferDeferred(first);
       }
-      actor.deferred.push_back(*first);
+      actor.deferred.insert(std::ranges::upper_bound(actor.deferred, *first, Earlier), *first);
     }
     Remove(first);
   }
-  return nullptr;
+  return PreferDeferred(nullptr);
+}
+
+const EventQueue::Element* EventQueue::PreferDeferred(const Element* first) {
+  for (const ActorId id : timed_) {
+    Actor& actor = actors_[id.value()];
+    if (actor.paused || (first != nullptr && first->time <= actor.busy_until.ns)) continue;
+    std::deque<Element>& deferred = actor.deferred;
+    while (!deferred.empty() && SlotOf(deferred.front().key).key != deferred.front().key)
+      deferred.pop_front();
+    if (deferred.empty()) continue;
+    next_deferred_ = {actor.busy_until.ns, deferred.front().key};
+    first = &next_deferred_;
+  }
+  return first;
 }
 
 void EventQueue::Dispatch(const Element* first) {
-  const Element element = *first;
-  Remove(first);
+  Element element = *first;
   now_.ns = std::max(now_.ns, element.time);
   const Slot& slot = SlotOf(element.key);
+  Actor& actor = actors_[slot.actor.value()];
+  if (first == &next_deferred_) [[unlikely]] {
+    element = actor.deferred.front();
+    actor.deferred.pop_front();
+  } else {
+    Remove(first);
+  }
+  waited_ = now_ - Instant{element.time};
+  running_slowness_ = actor.slowness;
+  meter_ = {};
   hash_->MixEvent(now_, slot.kind, slot.actor);
   running_ = slot.actor;
   ++dispatched_;
@@ -194,6 +229,9 @@ void EventQueue::Dispatch(const Element* first) {
   }
   Work work = Release(element.key);
   std::move(work)();
+  if (running_slowness_ == 0) return;
+  actors_[running_.value()].busy_until = now_ + Elapsed();
+  running_slowness_ = 0;
 }
 
 void EventQueue::RecordInto(std::vector<EventRecord>* records) {

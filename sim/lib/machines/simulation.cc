@@ -322,6 +322,10 @@ void Simulation::HealNetwork() {
   network_.SetAllLinks(normal_link_);
 }
 
+void Simulation::SetSlowness(NodeId machine, uint32_t factor) {
+  for (const Host* host : hosts(machine)) queue_.SetSlowness(host->actor(), factor);
+}
+
 void Simulation::StallDisk(NodeId node, Duration length) {
   const Instant until = now() + length;
   for (Host* host : hosts(node)) host->disk().StallUntil(until);

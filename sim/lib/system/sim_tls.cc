@@ -1,4 +1,5 @@
 #include <paxsim/computer.h>
+#include <paxsim/runtime/cost.h>
 
 #include <algorithm>
 #include <optional>
@@ -16,6 +17,8 @@ namespace {
 constexpr char kTlsDataRecord = 23;
 constexpr size_t kSimRecordHeaderBytes = 3;
 constexpr char kSimClientHello[] = "this client would like to begin a TLS session";
+// The server answers a hello with a key exchange and a signature.
+constexpr Duration kSimHandshakeCost = Milliseconds(1);
 
 void AppendSimRecord(char type, std::string_view body, std::string& output) {
   output += {type, static_cast<char>(body.size() >> 8), static_cast<char>(body.size())};
@@ -98,6 +101,7 @@ class SimTlsSession final : public TlsSession {
     } else if (established_) {
       plaintext += body;
     } else if (!std::exchange(has_greeted_, true)) {
+      Spend(kSimHandshakeCost);
       AppendSimRecord(kTlsHandshakeRecord, credentials_.shown, output);
     } else {
       if (std::string fault = OnCertificate(std::string(body)); !fault.empty()) return fault;
