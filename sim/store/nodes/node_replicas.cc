@@ -8,6 +8,7 @@
 #include "sim/store/nodes/node_cluster.h"
 #include "sim/store/oracles/probe/aside.h"
 #include "sim/store/shards/attested.h"
+#include "sim/store/shards/wire_size.h"
 #include "storage/entries/memory_file.h"
 
 namespace paxosstore::sim {
@@ -225,6 +226,7 @@ class NodeReplicas::Link final : public Network {
     if (folder_ == nullptr || handler == nullptr) return network_.SetHandler(std::move(handler));
     network_.SetHandler([this, handler = std::move(handler)](NodeId from, Frame frame) mutable {
       folder_->MarkActive();
+      SpendOnMessage(static_cast<const Message&>(*frame));
       all_.ObserveDelivery({from, folder_->shard_id(), folder_->node()}, frame);
       handler(from, std::move(frame));
       all_.ObserveEventEnd();
@@ -240,6 +242,7 @@ class NodeReplicas::Link final : public Network {
  private:
   void ObserveSend(NodeId to, const Message& message) {
     folder_->MarkActive();
+    SpendOnMessage(message);
     // A bitmap may answer a bundle of the twin, which nobody has recorded.
     if (all_.has_accepted_twin_ && std::holds_alternative<RowMessage>(message.body)) return;
     const Hop hop{folder_->node(), folder_->shard_id(), to};

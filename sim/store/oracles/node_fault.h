@@ -23,11 +23,12 @@ enum class NodeFault : uint8_t {
   kSlowDisk,
   kFullDisk,
   kDamagedDisk,
+  kSlowProcessor,
   kSeveral,
 };
-inline constexpr std::array<std::string_view, 10> kNodeFaultNames = {
-    "no fault",    "down",      "paused",    "cut off",      "bad links",
-    "wrong clock", "slow disk", "full disk", "damaged disk", "several at once"};
+inline constexpr std::array<std::string_view, 11> kNodeFaultNames = {
+    "no fault",  "down",      "paused",       "cut off",        "bad links",      "wrong clock",
+    "slow disk", "full disk", "damaged disk", "slow processor", "several at once"};
 
 // The request latencies at healthy nodes, indexed by the kind of fault (NodeFault) that other
 // replicas had at the time.

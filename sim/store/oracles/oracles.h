@@ -6,6 +6,8 @@
 #ifndef PAXOSSTORE_SIM_STORE_ORACLES_ORACLES_H_
 #define PAXOSSTORE_SIM_STORE_ORACLES_ORACLES_H_
 
+#include <paxsim/runtime/cost.h>
+
 #include <memory>
 #include <string_view>
 #include <vector>
@@ -39,6 +41,7 @@ class Oracles {
   // Calls the method `kEvent` of each oracle that overrides it.
   template <auto kEvent, typename... Arguments>
   void Notify(Arguments&&... arguments) {
+    const ScopedFreeWork free_work;
     std::vector<Oracle*>& listeners = listeners_[kNumberOf<kEvent>];
     const char* exemption = interval_exemption_;
     ((exemption = exemption != nullptr ? exemption : ExemptionOf(arguments)), ...);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/cost.h"
 #include "core/base/status_macros.h"
 #include "core/elements/double_buffered_engine.h"
 #include "core/forward/shard_directory.h"
@@ -209,6 +210,7 @@ ShardStats ReplicaHost::stats() const {
 Duration ReplicaHost::request_bound() const { return RequestBoundOf(world_.options()); }
 
 void ReplicaHost::Submit(Request request, ResultFn done, Duration extra) {
+  Spend(kRequestCost);
   done = observed_->OnRequest(request, std::move(done), extra);
   simulation_->ActAs(node_, [&] { process_->Submit(std::move(request), std::move(done)); });
 }

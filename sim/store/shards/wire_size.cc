@@ -2,6 +2,7 @@
 
 #include <variant>
 
+#include "core/base/cost.h"
 #include "core/model/reply.h"
 
 namespace paxosstore::sim {
@@ -85,6 +86,11 @@ struct BodySize {
 
 uint64_t WireSize(const Message& message) {
   return kFrameBytes + std::visit(BodySize(), message.body);
+}
+
+void SpendOnMessage(const Message& message) {
+  Spend(kMessageCost);
+  Spend(kByteCost, WireSize(message));
 }
 
 }  // namespace paxosstore::sim

@@ -26,6 +26,7 @@ World::World(uint64_t seed, WorldOptions options, paxsim::SimSetup setup)
       [](const Frame& frame) { return WireSize(static_cast<const Message&>(*frame)); });
   if (world_options_.guests == nullptr) {
     network_.set_on_deliver([this](NodeId from, ShardId shard, NodeId to, const Frame& frame) {
+      SpendOnMessage(static_cast<const Message&>(*frame));
       ObserveDelivery({from, shard, to}, frame);
     });
   }
@@ -59,6 +60,7 @@ void World::SeparateRegions() {
 void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
   const auto& message = static_cast<const Message&>(*frame);
   const Hop hop{from, shard, to};
+  if (world_options_.guests == nullptr) SpendOnMessage(message);
   const auto trace = [&](const Message& one) {
     if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(one));
   };

@@ -98,6 +98,8 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
     case faults::kSlowDisk:
       return set(NodeFault::kSlowDisk,
                  fault.least + fault.length != Duration() || fault.amount != 0, kind);
+    case faults::kSlowProcessor:
+      return set(NodeFault::kSlowProcessor, fault.amount != 0, kind);
     case faults::kFullDisk:
       if (cluster_->options().disk.fills_within_bytes == 0) health.NoteFull(node, cluster_->Now());
       return set(NodeFault::kFullDisk, true, kind);
@@ -114,7 +116,8 @@ void Diagnosis::OnFault(const Fault& fault, NodeId node) {
 void Diagnosis::OnHeal() {
   for (const NodeId node : cluster_->all_nodes()) {
     for (const NodeFault node_fault :
-         {NodeFault::kCutOff, NodeFault::kBadLinks, NodeFault::kSlowDisk, NodeFault::kFullDisk}) {
+         {NodeFault::kCutOff, NodeFault::kBadLinks, NodeFault::kSlowDisk, NodeFault::kFullDisk,
+          NodeFault::kSlowProcessor}) {
       cluster_->health().EndFault(node, node_fault, EndOf(node, node_fault));
     }
   }

@@ -78,6 +78,10 @@ void ArmIoError(FaultTargets& targets, const Fault& fault) {
   targets.simulation.io_errors(fault.node).Arm(call, ordinal);
 }
 
+void SlowProcessorDown(FaultTargets& targets, const Fault& fault) {
+  targets.simulation.SetSlowness(fault.node, static_cast<uint32_t>(fault.amount));
+}
+
 // --- The kinds, in the order in which reports list them ---
 
 namespace kind_table {
@@ -246,6 +250,9 @@ constexpr FaultKindRow kRows[] = {
      .help = "The operator makes this mistake, and corrects it later.",
      .nodes = BeginMistake,
      .only = Level::kNodes},
+    {"slow_processor", kSlowProcessor, kCount,
+     "The node's work takes `count` times as long as on a core of 2 GHz; with 0 it takes no time.",
+     SlowProcessorDown},
     {"cut_clients", kCutClients, kCount,
      "The first `count` clients cannot reach the node. With whole nodes only new requests are "
      "lost."},
@@ -273,6 +280,14 @@ void PlanIoError(FamilyPlanner& family, const Spell& spell) {
   if (family.random.Below(3) != 0) return;
   family.plan.push_back(
       {.at = spell.begin, .kind = faults::kKillProcess, .node = node, .lasts = Milliseconds(1)});
+}
+
+void PlanSlowProcessor(FamilyPlanner& family, const Spell& spell) {
+  const NodeId node = family.DrawNode();
+  const int64_t factor = int64_t{1} << family.random.Below(7);
+  family.plan.push_back(
+      {.at = spell.begin, .kind = faults::kSlowProcessor, .node = node, .amount = factor});
+  family.plan.push_back({.at = spell.end, .kind = faults::kSlowProcessor, .node = node});
 }
 
 void PlanDoubleLoss(FamilyPlanner& family, const Spell& spell) {
@@ -501,6 +516,10 @@ std::vector<FaultFamilyRow> MakeFamilyRows() {
        .plan = SlowThreads().plan,
        .weight = 1,
        .help = "A node pauses for up to 32ms after each disk read, or after each message."},
+      {.field = "slow_processors",
+       .plan = EachSpell(PlanSlowProcessor),
+       .weight = 2,
+       .help = "A node's work takes time: 1 to 64 times as long as on a core of 2 GHz."},
       {.field = "planned_stops",
        .plan = EachSpell(PlanStartAndEnd, faults::kStopProcess, faults::kRestart),
        .weight = 3,

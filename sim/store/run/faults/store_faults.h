@@ -34,6 +34,9 @@ inline constexpr FaultKind kReturnOldMachine("return old machine", FaultKind::kU
 // (sim/store/shards/guest).
 inline constexpr FaultKind kExchangeBuild("exchange build");
 
+// The node's work takes `amount` times its declared cost (core/base/cost.h). Zero ends the fault.
+inline constexpr FaultKind kSlowProcessor("slow processor");
+
 // The clients 1 to `amount` cannot reach the node. Zero ends the fault.
 inline constexpr FaultKind kCutClients("cut clients", FaultKind::kEndsItself);
 

@@ -69,6 +69,8 @@ void StoreInjector::OnApplied(const Fault& fault) {
 }
 
 void StoreInjector::EndFaults() {
+  Simulation& machines = shards_ != nullptr ? shards_->simulation : nodes_->simulation;
+  for (const NodeId node : machines.nodes()) machines.SetSlowness(node, 0);
   if (shards_ != nullptr) {
     shards_->stops.KillAll();
     shards_->world.HealAll();
