@@ -235,6 +235,17 @@ void BindRepairPhase(const Io& io, sim::Scenario* scenario) {
 }
 
 template <typename Io>
+void BindLoadPhase(const Io& io, sim::Scenario* scenario) {
+  sim::LoadSpec& load = scenario->load;
+  BindEnum(io, "burst", {"none", "strings", "hashes", "hot_key"}, &load.burst);
+  BindEnum(io, "expensive", {"none", "removal", "read", "script", "loop", "batch"},
+           &load.expensive);
+  io.Number("slowness", 1, 10'000, &load.slowness);
+  io.Number("in_flight", 16, 100'000, &load.in_flight);
+  io.Number("elements", 1, 1'000'000, &load.elements);
+}
+
+template <typename Io>
 void BindPhases(const Io& io, sim::Scenario* scenario) {
   io.Time("faults", &scenario->fault_time);
   io.Time("grace", &scenario->grace);
@@ -248,6 +259,7 @@ void BindPhases(const Io& io, sim::Scenario* scenario) {
   if (Io::kReads || scenario->idle) io.Flag("idle", &scenario->idle);
   io.Sub("repair", scenario->repair.damage != sim::RepairSpec::Damage::kNone,
          [&](const Io& sub) { BindRepairPhase(sub, scenario); });
+  io.Sub("load", scenario->load.on(), [&](const Io& sub) { BindLoadPhase(sub, scenario); });
 }
 
 template <typename Io>

@@ -61,6 +61,14 @@ void RejectUnusedLua(const FieldReader& in, const sim::WorkloadSpec& workload) {
            "needs a `think` time above 0, because a step may take no time");
 }
 
+void RejectUnusedLoad(const FieldReader& in, const sim::Scenario& scenario) {
+  if (!in.Has("load")) return;
+  in.Check(scenario.load.on(), "load", "needs `burst` or `expensive`");
+  in.Check(scenario.level == sim::Level::kShards && !scenario.swarm && scenario.world.nodes >= 3 &&
+               scenario.world.initial_members == 0,
+           "load", "needs the level of shards, three or more fixed members, and no swarm");
+}
+
 void RejectUnknownOracles(const FieldReader& in, const std::vector<std::string>& may_fail) {
   for (const std::string& name : may_fail) {
     in.Check(std::ranges::count(sim::OracleNames(), name) > 0, "may_fail",
@@ -75,6 +83,7 @@ void RejectInertParts(const FieldReader& in, const sim::Scenario& scenario) {
   RejectLateEvents(in, scenario);
   in.Sub("faults", true, [&](const FieldReader& faults) { RejectEmptyWindows(faults, scenario); });
   RejectUnusedLua(in, scenario.workload);
+  in.Sub("phases", true, [&](const FieldReader& phases) { RejectUnusedLoad(phases, scenario); });
   RejectUnknownOracles(in, scenario.may_fail);
   if (scenario.swarm) return;  // Each seed draws the types of the keys.
   in.Sub("workload", true,

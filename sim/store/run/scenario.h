@@ -48,6 +48,29 @@ struct RepairSpec {
   Duration pause = Milliseconds(10);
 };
 
+// Describes a run's load phase (load/load_phase.h), in which work takes time.
+struct LoadSpec {
+  // What open-loop clients write during an overload.
+  enum class Burst : uint8_t { kNone, kStrings, kHashes, kHotKey };
+  // The request that competes with a writer at another node.
+  enum class Expensive : uint8_t {
+    kNone,
+    kRemoval,  // One command removes `elements` members of a sorted set.
+    kRead,     // One command reads them.
+    kScript,   // A script adds them one by one.
+    kLoop,     // A script computes for 1,000 steps for each of them, and then writes.
+    kBatch,    // Many commands that arrive together add them.
+  };
+
+  bool on() const { return burst != Burst::kNone || expensive != Expensive::kNone; }
+
+  Burst burst = Burst::kNone;
+  Expensive expensive = Expensive::kNone;
+  uint32_t slowness = 1;      // All work takes this many times its cost.
+  uint32_t in_flight = 1024;  // A node admits this many requests of a burst at a time.
+  uint32_t elements = 10'000;
+};
+
 // Maps the names of thresholds (thresholds.def), without their leading k, to values. A value above
 // the usual one has no effect.
 using ThresholdValues = std::map<std::string, uint64_t>;
@@ -87,6 +110,7 @@ struct Scenario {
   bool failover = false;
   bool idle = false;
   RepairSpec repair;
+  LoadSpec load;  // The load phase follows all others.
 
   // Restrictions that shrinking has added. Each limits one kind of random choice, such as frame
   // loss, to the listed occasions.

@@ -16,6 +16,7 @@
 #include "sim/store/run/end_phases.h"
 #include "sim/store/run/fault_plan.h"
 #include "sim/store/run/faults/store_injector.h"
+#include "sim/store/run/load/load_phase.h"
 #include "sim/store/run/scenario_run.h"
 #include "sim/store/run/trace/store_recorder.h"
 #include "sim/store/shards/operator.h"
@@ -263,7 +264,7 @@ void ShardRun::EndPhases() {
     RunInterruptionPhase(world_, injector_);
     Converge();
   }
-  // This phase comes last, because its restarts would hide what the others look for.
+  // The restarts of this phase would hide what the earlier ones look for.
   if (scenario_.failover && SuitsFailoverPhase(world_.options()) && can_run(kFailoverName)) {
     RunFailoverPhase(world_, injector_, scenario_.event_budget > 0 ? 1 : kFailoverCases);
     Converge();
@@ -271,6 +272,10 @@ void ShardRun::EndPhases() {
       RunWaitersPhase(world_, injector_);
       Converge();
     }
+  }
+  if (scenario_.load.on() && can_run(kNoStarvationName)) {
+    RunLoadPhase(world_, injector_, scenario_.load);
+    Converge();
   }
 }
 

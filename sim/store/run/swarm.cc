@@ -130,6 +130,7 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
 }  // namespace
 
 void DrawEndPhases(RandomStream& random, Scenario* scenario) {
+  if (scenario->load.on()) return;  // The other phases would change the settings.
   ShardOptions& shard = *scenario->world.shard;
   // The reply to a digest or to a page of an inventory counts only until the next step begins.
   shard.anti_entropy_every = std::max(shard.anti_entropy_every, ExchangeTime(scenario->world) * 2);
@@ -147,6 +148,7 @@ void DrawEndPhases(RandomStream& random, Scenario* scenario) {
 }
 
 void DrawSlowRepair(RandomStream& random, Scenario* scenario) {
+  if (scenario->load.on()) return;
   if (random.Below(5) != 0 || scenario->repair.damage != RepairSpec::Damage::kNone) return;
   ShardOptions& shard = *scenario->world.shard;
   const ShardOptions usual;

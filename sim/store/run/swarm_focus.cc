@@ -34,6 +34,8 @@ constexpr Focus kFocuses[] = {
     {2, DrawLargeCollectionsRun},
     {2, DrawTransactionsRun, /*keeps_faults=*/true},
     {4, DrawLongTransactionsRun},
+    {2, DrawOverloadedRun},
+    {3, DrawExpensiveRun},
     {4, DrawIdealRun},
     {2, DrawBusyQueuesRun, /*keeps_faults=*/true},
     {2, DrawLongReadsRun, /*keeps_faults=*/true},

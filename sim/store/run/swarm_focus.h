@@ -53,6 +53,10 @@ void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario);
 void DrawDamageRun(RandomStream& random, Scenario* scenario);
 void DrawReplacedMachineRun(RandomStream& random, Scenario* scenario);
 
+// These functions end the run with a load phase. Defined in swarm_focus_load.cc.
+void DrawOverloadedRun(RandomStream& random, Scenario* scenario);
+void DrawExpensiveRun(RandomStream& random, Scenario* scenario);
+
 // Makes requests for many strings arrive at the same moment. This focus usually keeps the faults
 // that were drawn. Defined in swarm_bundles.cc.
 void DrawWideBundlesRun(RandomStream& random, Scenario* scenario);
