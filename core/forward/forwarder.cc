@@ -279,7 +279,8 @@ void Forwarder::OnTimer(uint64_t number) {
   const Duration usual = UsualTimeOf(forwarded);
   if (!forwarded.IsProbed() || !HasMissedProbe(detector_, forwarded.asked, now)) {
     if (now < forwarded.timeout_at ||
-        forwarded.MayBeAtWork(*context_.network, now, request_timeout_)) {
+        forwarded.MayBeAtWork(*context_.network, now, request_timeout_) ||
+        !retries_.TakeRetry(forwarded, now)) {
       forwarded.timer = context_.executor->After(
           forwarded.Await(detector_, *context_.network, now, usual, request_timeout_),
           [this, number] { OnTimer(number); });
@@ -370,6 +371,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
   forwarded.had_setback = true;
   switch (result.outcome) {
     case Outcome::kOk:
+      retries_.OnServed(from, forwarded, attempt, context_.clock->Now());
       return End(number, result);
     case Outcome::kExpired:
       // This attempt did not take effect. It is unknown whether an earlier one did.

@@ -34,6 +34,7 @@
 #include "core/forward/ordering_queue.h"
 #include "core/forward/probes.h"
 #include "core/forward/replay_guard.h"
+#include "core/forward/retry_budget.h"
 #include "core/messages/message.h"
 #include "core/messages/request.h"
 #include "core/messages/shard_service.h"
@@ -166,6 +167,7 @@ class Forwarder final : public ShardService {
   FailureDetector detector_{kForwarderDetection};
   // Reads are also measured separately, so that slower writes do not delay their failover.
   RttEstimator read_time_ = detector_.request_time();
+  RetryBudget retries_{request_timeout_};
   // The unanswered forwarded requests, keyed by a number that this node assigns. The messages of an
   // attempt carry number * kAttemptsMax + attempt as ForwardQuery::round.
   std::map<uint64_t, ForwardedRequest> forwarded_;
