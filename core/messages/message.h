@@ -227,6 +227,10 @@ struct Heartbeat {
   // The sender's lower bound on the receiver's wall clock, derived from the receiver's earlier
   // heartbeats; nullopt if it has received none.
   std::optional<WallTime> echo = {};
+  // If not zero, this heartbeat is a probe that measures the round trip. The value is the time on
+  // the sender's monotonic clock, and the receiver returns it at once as `answers_probe`.
+  Instant probe = {};
+  Instant answers_probe = {};
 };
 
 // Announces that the sender has lost data and begins `generation`, its new count of data losses

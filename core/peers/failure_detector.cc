@@ -25,8 +25,13 @@ const FailureDetector::Peer& FailureDetector::Of(NodeId peer) const {
 void FailureDetector::OnQuery(NodeId peer, uint64_t id, Instant now) {
   if (id > newest_asked_ && backlog() == 0) newest_answered_ = id - 1;
   newest_asked_ = std::max(newest_asked_, id);
-  std::optional<Query>& timed = peers_[peer].timed;
-  if (!timed.has_value()) timed = {id, now};
+  Peer& state = peers_[peer];
+  if (id > state.asked) {
+    state.asked = id;
+    if (!state.timed.has_value()) state.timed = {id, now, now};
+  } else if (state.timed.has_value() && state.timed->id == id) {
+    state.timed->last_sent_at = now;
+  }
 }
 
 void FailureDetector::ExpectAnswer(NodeId peer, Instant now) {
@@ -51,8 +56,11 @@ void FailureDetector::OnAnswer(NodeId peer, uint64_t id, Instant now) {
   const Query timed = *std::exchange(state.timed, std::nullopt);
   if (id != timed.id) return;  // The timed query or its answer was lost.
   Duration took = now - timed.sent_at;
-  const Duration before = state.measurements++ == 0 ? options_.timeout_max : state.round_trips[0];
-  state.round_trips = {took, state.round_trips[0]};
+  RoundTripFilter& trips = state.round_trips;
+  const Duration before = trips.samples() == 0 ? options_.timeout_max : trips.newest();
+  // The answer to a repeated query may belong to any copy (Karn's rule). The sample counts only if
+  // that makes little difference, because losses would otherwise look like distance.
+  if (now - timed.last_sent_at >= took / 2) trips.Note(timed.sent_at, now);
   if (options_.ignores_stalls) {
     // The minimum of two round-trip times hardly varies, so a margin is added for the timeout.
     took = std::min(took, before);
@@ -84,16 +92,25 @@ bool FailureDetector::NeedsProbe(NodeId peer, Instant now) const {
   return !state.last_message.has_value() || now - *state.last_message >= options_.timeout_min / 2;
 }
 
+void FailureDetector::OnRoundTrip(NodeId peer, Instant sent_at, Instant now) {
+  Peer& state = peers_[peer];
+  state.round_trips.Note(sent_at, now);
+  // A query that is much older than this exchange was lost.
+  if (state.timed.has_value() && sent_at - state.timed->sent_at > now - sent_at)
+    state.timed.reset();
+}
+
 std::optional<Duration> FailureDetector::RoundTrip(NodeId peer, Instant overdue) const {
   const Peer& state = Of(peer);
-  if (state.measurements == 0) return std::nullopt;
-  if (state.timed.has_value() && state.timed->sent_at < overdue) return std::nullopt;
-  return std::ranges::min(state.round_trips);
+  if (state.round_trips.samples() == 0) return std::nullopt;
+  const Duration trip = state.round_trips.estimate();
+  if (state.timed.has_value() && state.timed->sent_at + trip < overdue) return std::nullopt;
+  return trip;
 }
 
 bool FailureDetector::NeedsMeasurement(NodeId peer, Instant overdue) const {
   const Peer& state = Of(peer);
-  return state.measurements < state.round_trips.size() &&
+  return state.round_trips.samples() < 2 &&
          (!state.timed.has_value() || state.timed->sent_at < overdue);
 }
 

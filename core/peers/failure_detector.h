@@ -22,6 +22,7 @@
 #include "boost/container/flat_map.hpp"
 #include "core/base/ids.h"
 #include "core/cluster/placement.h"
+#include "core/peers/round_trip_filter.h"
 #include "core/peers/rtt_estimator.h"
 #include "core/runtime/runtime.h"
 
@@ -77,8 +78,11 @@ class FailureDetector {
   // sent a message or has just been probed.
   bool NeedsProbe(NodeId peer, Instant now) const;
 
+  // Records a round trip to `peer` that the caller has measured without a query.
+  void OnRoundTrip(NodeId peer, Instant sent_at, Instant now);
+  const RoundTripFilter& round_trips(NodeId peer) const { return Of(peer).round_trips; }
   // Returns the measured round-trip time to `peer`. Returns nullopt if there is no measurement, or
-  // if the query that is being timed is still unanswered and was sent before the time `overdue`.
+  // if the answer to the query that is being timed was due before the time `overdue`.
   std::optional<Duration> RoundTrip(NodeId peer, Instant overdue) const;
   // Returns whether a query should be sent to `peer` to measure the round-trip time: fewer than two
   // measurements exist, and none is in progress. One begun before `overdue` counts as lost.
@@ -123,7 +127,7 @@ class FailureDetector {
  private:
   struct Query {
     uint64_t id;
-    Instant sent_at;
+    Instant sent_at, last_sent_at;
   };
   struct Breaker {
     Instant served_at;
@@ -144,10 +148,8 @@ class FailureDetector {
     // The query whose round-trip time is being measured, if any. Only one is timed at once, because
     // otherwise a single stall would count many times.
     std::optional<Query> timed;
-    // The last two round-trip times, newest first. The shorter one counts, so that a stall is not
-    // mistaken for distance.
-    std::array<Duration, 2> round_trips = {};
-    size_t measurements = 0;
+    RoundTripFilter round_trips;
+    uint64_t asked = 0;     // The id of the newest query that was sent to the peer.
     uint64_t answered = 0;  // The id of the newest query that the peer has answered.
     // The circuit breakers that avoid this peer after it was late, one for reads and one for
     // writes.

@@ -7,11 +7,13 @@ paxosstore_library(core_replica
     membership/reconfiguration.cc membership/state_transfer.cc objects/alarms.cc objects/backoff.cc objects/commit_notices.cc
     objects/element_copy.cc objects/entry_effects.cc objects/inheritance.cc objects/invariants.cc objects/log_writer.cc
     objects/object_forms.cc objects/object_names.cc objects/object_round.cc objects/objects.cc objects/pending_watch.cc
-    objects/planted_jitter.cc objects/read_answers.cc objects/resident_objects.cc objects/row_table.cc objects/sender.cc
+    objects/planted_jitter.cc objects/read_answers.cc objects/resend_budget.cc
+    objects/resident_objects.cc objects/row_table.cc objects/sender.cc
     protocol/object_protocol.cc protocol/vote_recovery.cc repair/anti_entropy.cc repair/collector.cc repair/damaged_files.cc
     repair/invariants.cc repair/inventory.cc repair/recovery.cc repair/rejoining.cc repair/scrubber.cc
     repair/value_comparer.cc requests/change_watch.cc requests/deadlines.cc requests/evaluator.cc
-    requests/expiry.cc requests/fairness.cc requests/held_answers.cc requests/invariants.cc requests/long_reads.cc
+    requests/expiry.cc requests/fairness.cc requests/held_answers.cc requests/invariants.cc requests/load_limit.cc
+    requests/long_reads.cc
     requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc requests/waiting.cc
     requests/waiting_order.cc requests/writer.cc rows/active_rows.cc rows/bundle_sender.cc rows/invariants.cc
     rows/received_bundles.cc rows/row_evaluator.cc rows/row_requests.cc rows/sent_bundles.cc

@@ -284,6 +284,8 @@ struct BodyToWire {
     to.set_shown_ms(in.shown.ms);
     to.set_first(in.first);
     if (in.echo.has_value()) to.set_echo_ms(in.echo->ms);
+    to.set_probe_ns(in.probe.ns);
+    to.set_answers_probe_ns(in.answers_probe.ns);
     to.set_repairs(in.repair.is_under_way);
     if (in.repair.slowdown > 1) to.set_repair_slowdown(in.repair.slowdown);
   }

@@ -22,6 +22,9 @@ constexpr auto kPollFor = THRESHOLD(kProgressPollAge, Seconds(30));
 
 void Heartbeats::Start() {
   if (members_->groups.alone()) return;
+  members_->health.send_probe = [this](NodeId node) {
+    Send(node, /*asks=*/false, /*probes=*/true);
+  };
   core_->seam.store->LookForRoom();
   SendAll();
   PollAgain();
@@ -31,7 +34,8 @@ void Heartbeats::Start() {
 }
 
 void Heartbeats::SendAll() {
-  for (const NodeId node : members_->groups.neighbours()) Send(node);
+  for (const NodeId node : members_->groups.neighbours())
+    Send(node, /*asks=*/false, members_->health.WantsProbe(node, /*received=*/nullptr));
 }
 
 void Heartbeats::Poll(NodeId node) {
@@ -52,7 +56,7 @@ void Heartbeats::PollAgain() {
   for (const auto& [node, polled] : polled_) Send(node, /*asks=*/true);
 }
 
-void Heartbeats::Send(NodeId node, bool asks) {
+void Heartbeats::Send(NodeId node, bool asks, bool probes, Instant answers_probe) {
   Heartbeat beat;
   // A rejoining replica sends under the generation that the receiver knows. That may be the
   // generation of its replacement, whose data directory would look outdated if it were compared
@@ -71,6 +75,8 @@ void Heartbeats::Send(NodeId node, bool asks) {
   beat.shown = core_->seam.clock->WallNow();
   beat.first = asks || !members_->health.HasMet(node);
   beat.repair = core_->repair.Say(core_->Now());
+  if (probes) beat.probe = members_->health.BeginProbe(node);
+  beat.answers_probe = answers_probe;
   members_->Send(node, std::make_shared<const Message>(beat));
 }
 
@@ -82,8 +88,10 @@ void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& be
   const bool is_back = told_unheard_.contains(from) && !PLANTED_BUG(kReturnAwaitsHeartbeat);
   DECISION_IF(told_unheard_.contains(from), kWholeNode, "hears node {} again (answers at once: {})",
               from, beat.first || is_back);
+  const bool probes = members_->health.WantsProbe(from, &beat);
   // The sender may need what this replica remembers about it before it can vote.
-  if (beat.first || is_back) Send(from);
+  if (beat.first || is_back || beat.probe != Instant() || probes)
+    Send(from, /*asks=*/false, probes, beat.probe);
   // Record the log length even if the sender does not know all objects yet, because the votes that
   // it has cast count. But a replica with an empty disk may yet accept another disk of the sender
   // as new, and must not then compare that disk's log with this one.

@@ -50,8 +50,9 @@ class Heartbeats {
     ConfigurationId in;
     Instant at;
   };
-  // Sends a heartbeat to `node`. If `asks` is set, `node` is asked to reply with one.
-  void Send(NodeId node, bool asks = false);
+  // Sends a heartbeat to `node`. If `asks` is set, `node` is asked to reply with one. If
+  // `probes` is set, the heartbeat measures the round trip.
+  void Send(NodeId node, bool asks, bool probes = false, Instant answers_probe = {});
   void PollAgain();
   void WriteHeardLogs();
 

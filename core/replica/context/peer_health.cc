@@ -1,12 +1,14 @@
 #include "core/replica/context/peer_health.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "absl/container/inlined_vector.h"
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore {
@@ -19,7 +21,12 @@ constexpr auto kManyQueries = THRESHOLD(kUnansweredQueries, uint64_t{32});
 // more replicas only adds to the load.
 Duration QueueTime(const PeerHealth& health, const Group& group, const ShardOptions& options) {
   if (health.detector.backlog() < kManyQueries.value()) return {};
-  return std::min(health.RoundTrip(group) * 2, options.resend_after);
+  const Duration time = health.RoundTrip(group) * 2;
+  return time <= options.resend_after ? time : std::min(time, health.ResendTimeout(group));
+}
+
+Duration TimeoutForRoundTrip(Duration round_trip, const ShardOptions& options) {
+  return std::max(options.resend_after, std::min(round_trip * 2, options.request_timeout));
 }
 
 }  // namespace
@@ -43,6 +50,7 @@ void PeerHealth::Regroup(const Configuration& next) {
 bool PeerHealth::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
   CHECK(peers_.contains(from));
   detector.OnHeartbeat(from, core_->TimeOfTurn());
+  OnProbeAnswered(from, beat.answers_probe);
   const bool votes = beat.votes && generation == (*generations_)->Of(from);
   Peer& peer = peers_[from];
   DECISION_IF(peer.votes != votes || peer.hears_us != beat.hears || peer.has_room != beat.has_room,
@@ -155,6 +163,116 @@ bool PeerHealth::LeftToOthers(const ObjectLog& log, const PaxosMessage& message)
   if (core_->seam.store->HasRoom() || TooFewHaveRoom(log.group())) return false;
   const ValuePtr& held = log.chosen_value();
   return ValueBytes(message) > (held == nullptr ? 0 : held->payload.size() + held->effects.size());
+}
+
+// --- timers that follow the round trips
+
+// A replica that misses its probes may be dead, so it counts only if the others are no quorum.
+const RoundTripFilter* PeerHealth::RoundTripsToQuorum(const Group& group) const {
+  absl::InlinedVector<std::tuple<bool, Duration, ReplicaIndex>, kReplicasMax> others;
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    const NodeId node = group.nodes[i];
+    const RoundTripFilter& trips = detector.round_trips(node);
+    if (i != group.self && core_->seam.network->Connected(node))
+      others.emplace_back(trips.samples() < 2 || MissesProbes(node), trips.estimate(), i);
+  }
+  std::ranges::sort(others);
+  ReplicaSet nearest = ReplicaSet().set(group.self);
+  const RoundTripFilter* farthest = nullptr;
+  for (const auto& [is_doubtful, trip, replica] : others) {
+    if (farthest == nullptr || trip > farthest->estimate())
+      farthest = &detector.round_trips(group.nodes[replica]);
+    if (group.IsQuorum(nearest.set(replica))) return farthest;
+  }
+  return nullptr;
+}
+
+Duration PeerHealth::ResendTimeout(const Group& group) const {
+  const RoundTripFilter* const trips = RoundTripsToQuorum(group);
+  return TimeoutForRoundTrip(trips == nullptr ? Duration() : trips->estimate(), core_->options);
+}
+
+Duration PeerHealth::ResendTimeout(NodeId node) const {
+  return TimeoutForRoundTrip(detector.round_trips(node).estimate(), core_->options);
+}
+
+Duration PeerHealth::TimeLeft(const Group& group, Duration waited) {
+  Probe(group);
+  const Duration timeout = ResendTimeout(group), least = core_->options.resend_after;
+  if (timeout == least || waited >= timeout) return {};
+  SOMETIMES(kTimeoutFollowedRoundTrip);
+  // The wait at most doubles, because the probes may show that the queues are gone.
+  return std::min(timeout - waited, std::max(waited, least));
+}
+
+Duration PeerHealth::QueueDelay(const Group& group) const {
+  const RoundTripFilter* const trips = RoundTripsToQuorum(group);
+  return trips == nullptr ? Duration() : std::max(trips->estimate() - trips->base(), Duration());
+}
+
+void PeerHealth::Probe(const Group& group) {
+  if (send_probe == nullptr) return;
+  for (const NodeId node : group.Nodes()) {
+    if (groups_->IsNeighbour(node) && IsProbeDue(node)) send_probe(node);
+  }
+}
+
+bool PeerHealth::IsProbeDue(NodeId node) const {
+  const auto found = probes_.find(node);
+  if (found == probes_.end()) return true;
+  // The probes of a silent peer become rarer.
+  const Probes& probes = found->second;
+  const Duration silence =
+      probes.last > probes.last_answered ? probes.last - probes.first_unanswered : Duration();
+  return core_->Now() - probes.last >=
+         std::max({core_->options.resend_after, ResendTimeout(node) / 2,
+                   std::min(silence, core_->options.resend_after * 4)});
+}
+
+bool PeerHealth::MissesProbes(NodeId node) const {
+  const auto found = probes_.find(node);
+  return found != probes_.end() && found->second.last > found->second.last_answered &&
+         core_->Now() - found->second.first_unanswered > ResendTimeout(node);
+}
+
+bool PeerHealth::HasAnsweredProbe(const Group& group, Instant since) const {
+  return std::ranges::any_of(probes_, [&](const auto& one) {
+    return group.Contains(one.first) && one.second.last_answered >= since;
+  });
+}
+
+// Probes follow each other while the round trip is unknown or unusually long. So the timers learn
+// soon whether a delay lasts, and when it has ended.
+bool PeerHealth::WantsProbe(NodeId node, const Heartbeat* received) const {
+  if (!groups_->IsNeighbour(node)) return false;
+  // A peer that begins to probe has seen a delay, which concerns this replica too.
+  if (received != nullptr && received->answers_probe == Instant())
+    return received->probe != Instant() && IsProbeDue(node);
+  const auto found = probes_.find(node);
+  if (received != nullptr &&
+      (found == probes_.end() || received->answers_probe != found->second.last ||
+       found->second.last == core_->Now()))
+    return false;
+  const RoundTripFilter& trips = detector.round_trips(node);
+  return trips.samples() < 2 || trips.newest() > trips.base() * 2 + core_->options.resend_after / 2;
+}
+
+Instant PeerHealth::BeginProbe(NodeId node) {
+  const Instant now = core_->Now();
+  Probes& probes = probes_.try_emplace(node, Probes{now, now, {}, now}).first->second;
+  if (probes.last <= probes.last_answered) probes.first_unanswered = now;
+  return probes.last = now;
+}
+
+void PeerHealth::OnProbeAnswered(NodeId from, Instant sent_at) {
+  const auto found = probes_.find(from);
+  if (sent_at == Instant() || found == probes_.end()) return;
+  Probes& probes = found->second;
+  // The answer may be a duplicate, or belong to an earlier process with another clock.
+  if (sent_at <= probes.last_answered || sent_at < probes.first || sent_at > probes.last) return;
+  probes.last_answered = sent_at;
+  probes.first_unanswered = probes.last;
+  detector.OnRoundTrip(from, sent_at, core_->Now());
 }
 
 }  // namespace paxosstore

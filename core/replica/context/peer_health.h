@@ -3,6 +3,8 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_CONTEXT_PEER_HEALTH_H_
 #define PAXOSSTORE_CORE_REPLICA_CONTEXT_PEER_HEALTH_H_
 
+#include <functional>
+
 #include "boost/container/flat_map.hpp"
 #include "core/cluster/held_groups.h"
 #include "core/messages/message.h"
@@ -72,6 +74,31 @@ class PeerHealth {
   // of a lost message. The replica catches up when it has space again.
   bool LeftToOthers(const ObjectLog& log, const PaxosMessage& message) const;
 
+  // --- Timers that follow the round trips. A *probe* is a heartbeat that its receiver answers at
+  // once. It waits in the same queues as other messages, so its round trip includes them.
+
+  // Returns the time after which a message to a quorum of `group` is presumed lost: two round
+  // trips, but at least ShardOptions::resend_after.
+  Duration ResendTimeout(const Group& group) const;
+  // Returns the same for a message to `node`.
+  Duration ResendTimeout(NodeId node) const;
+  // Call this when the timer for answers from `group` has expired after `waited`. Returns zero if
+  // the answers are overdue, and otherwise the time after which to call it again. Probes the group.
+  Duration TimeLeft(const Group& group, Duration waited);
+  // Returns how much of the round trip to a quorum of `group` is spent in queues.
+  Duration QueueDelay(const Group& group) const;
+  // Probes the other replicas of `group`, except those that were probed a moment ago.
+  void Probe(const Group& group);
+  // Returns whether any replica of `group` has answered a probe that was sent at `since` or later.
+  bool HasAnsweredProbe(const Group& group, Instant since) const;
+  // Returns whether a heartbeat to `node` should be a probe. `received` is the heartbeat that has
+  // just arrived from it, or null.
+  bool WantsProbe(NodeId node, const Heartbeat* received) const;
+  // Records that a probe is being sent to `node`, and returns the value for Heartbeat::probe.
+  Instant BeginProbe(NodeId node);
+  // Sends a probe to a node. Heartbeats sets this function when it starts.
+  std::function<void(NodeId)> send_probe;
+
   // Checks that every node that shares objects with this one is tracked, and that this node is not.
   void CheckInvariants() const;
 
@@ -89,6 +116,18 @@ class PeerHealth {
     bool votes = true;
     bool has_room = true;
   };
+  // The times at which probes were sent to a peer.
+  struct Probes {
+    Instant first, last;
+    Instant last_answered;
+    Instant first_unanswered;  // Meaningful only if `last` is after `last_answered`.
+  };
+
+  void OnProbeAnswered(NodeId from, Instant sent_at);
+  bool IsProbeDue(NodeId node) const;
+  bool MissesProbes(NodeId node) const;
+  // Returns the round trips to the farthest member of the nearest quorum, or null if there is none.
+  const RoundTripFilter* RoundTripsToQuorum(const Group& group) const;
 
   // Returns the other replicas that have recently sent a message and satisfy `holds`.
   ReplicaSet PeersWhere(const Group& group, bool (*holds)(const Peer&)) const;
@@ -97,6 +136,7 @@ class PeerHealth {
   const HeldGroups* groups_;
   const GenerationTracker* generations_;
   boost::container::flat_map<NodeId, Peer> peers_;  // The other members.
+  boost::container::flat_map<NodeId, Probes> probes_;
   Instant suspects_until_;
 };
 

@@ -98,8 +98,10 @@ void Copier::AskDonor(Object& object, bool again) {
   if (copying.donor == group.self) copying.donor = (group.self + 1) % group.size;
   copying.round = core_->NextRound();
   if (!again || PLANTED_BUG(kLatePieceDiscarded)) copying.first_round = copying.round;
-  const Duration most = core_->options.resend_after;
+  if (again) members_->health.Probe(group);
+  const Duration most = members_->health.ResendTimeout(group);
   if (copying.timeout == Duration()) copying.timeout = members_->health.AnswerTime(group) * 4;
+  if (most > core_->options.resend_after) copying.timeout = most;
   const Duration wait = copying.wanted ? std::min(copying.timeout, most) : most;
   copying.ask_at = core_->Now() + wait;
   Send(object, copying.copy.Query());

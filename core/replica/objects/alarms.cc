@@ -47,12 +47,27 @@ void Alarms::Set(Object& object, const ProtocolStep::SetAlarm& set) {
     ++core_->stats.preempted;
     AskHowFar(object);
   }
-  core_->seam.executor->Cancel(object.host.timer);
+  Stop(object);
   if (set.wait.kind == Wait::Kind::kBackoff) return BackOff(object, set);
   const Duration wait = TimeFor(object, set);
   DECISION(object.name, "sets a timer of {} to {}", wait, set.alarm);
+  if (set.wait.kind == Wait::Kind::kAnswer) return AwaitAnswers(object, /*waited=*/{}, wait);
   object.host.timer =
       core_->seam.executor->After(wait, core_->Guarded([this, &object] { OnAlarm(object); }));
+}
+
+// Resends after `wait`, or later if the round trips or the budget demand it. These are consulted
+// only when the timer expires, so an answer in time costs nothing.
+void Alarms::AwaitAnswers(Object& object, Duration waited, Duration wait) {
+  const auto on_end = [this, &object, total = waited + wait] {
+    objects_->Touch(object);
+    object.host.timer = TimerId();
+    const Duration left = members_->health.TimeLeft(object.log().group(), total);
+    if (left == Duration()) return budget_.Resend(object);
+    DECISION(object.name, "waits another {} for answers, because round trips are long", left);
+    AwaitAnswers(object, total, left);
+  };
+  object.host.timer = core_->seam.executor->After(wait, core_->Guarded(on_end));
 }
 
 // Waits for a backoff before the next attempt. If a majority is far away, the backoff is barely
@@ -77,12 +92,13 @@ void Alarms::BackOff(Object& object, const ProtocolStep::SetAlarm& set) {
 }
 
 void Alarms::Stop(Object& object) {
+  if (object.host.timer == TimerId()) return Unlink<ResendTag>(object);
   core_->seam.executor->Cancel(object.host.timer);
   object.host.timer = TimerId();
 }
 
-// Sends queries to measure the round-trip times that the backoff needs. A replica that has only
-// written has no such measurements.
+// Sends queries to measure the round-trip times that the backoff needs. A peer with an older
+// protocol answers no probes.
 void Alarms::AskHowFar(Object& object) {
   const Group& group = object.log().group();
   const Instant overdue = core_->Now() - core_->options.resend_after;

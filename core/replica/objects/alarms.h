@@ -7,6 +7,7 @@
 #include "core/replica/context/shard_core.h"
 #include "core/replica/context/unanimity.h"
 #include "core/replica/objects/object.h"
+#include "core/replica/objects/resend_budget.h"
 
 namespace paxosstore {
 
@@ -15,7 +16,11 @@ class Objects;
 class Alarms {
  public:
   Alarms(ShardCore* core, Members* members, Objects* objects, Unanimity* unanimity)
-      : core_(core), members_(members), objects_(objects), unanimity_(unanimity) {}
+      : core_(core),
+        members_(members),
+        objects_(objects),
+        unanimity_(unanimity),
+        budget_(core, &members->health, [this](Object& object) { OnAlarm(object); }) {}
 
   // Starts the object's protocol timer with the purpose and the delay that `set` specifies. Cancels
   // the previous timer, if any.
@@ -29,6 +34,7 @@ class Alarms {
   }
 
  private:
+  void AwaitAnswers(Object& object, Duration waited, Duration wait);
   void BackOff(Object& object, const ProtocolStep::SetAlarm& set);
   void AskHowFar(Object& object);
   void OnAlarm(Object& object);
@@ -41,6 +47,7 @@ class Alarms {
   Members* members_;
   Objects* objects_;
   Unanimity* unanimity_;
+  ResendBudget budget_;
 };
 
 }  // namespace paxosstore

@@ -20,7 +20,7 @@ Duration BackoffDelay(const ShardOptions& options, Random& random, const Object&
 
 Duration TimeForWinner(const ShardOptions& options, Duration round_trip) {
   if (round_trip <= options.backoff || PLANTED_BUG(kBackoffIgnoresDistance)) return {};
-  return std::min(round_trip, options.resend_after) * 2;
+  return std::min(round_trip, std::max(options.resend_after, options.request_timeout / 8)) * 2;
 }
 
 }  // namespace paxosstore

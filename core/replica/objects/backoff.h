@@ -16,7 +16,7 @@ Duration BackoffDelay(const ShardOptions& options, Random& random, const Object&
 
 // Returns the extra backoff that leaves a competing proposer two undisturbed round trips, if a
 // majority is `round_trip` away. It is zero if `round_trip` is within ShardOptions::backoff, and at
-// most twice ShardOptions::resend_after.
+// most twice ShardOptions::resend_after or a quarter of the request timeout, whichever is longer.
 Duration TimeForWinner(const ShardOptions& options, Duration round_trip);
 
 }  // namespace paxosstore

@@ -14,7 +14,8 @@ namespace paxosstore {
 
 void Object::CheckInvariants() const {
   protocol.CheckInvariants();
-  CHECK_EQ(protocol.alarm() != Alarm::kNone, host.timer != TimerId());
+  CHECK_EQ(protocol.alarm() != Alarm::kNone, host.timer != TimerId() || IsLinked<ResendTag>(*this));
+  CHECK(host.timer == TimerId() || !IsLinked<ResendTag>(*this));
   CHECK(!IsLinked<NoticeTag>(*this) || log().chosen_value() != nullptr);
   // A replica that may have forgotten votes proposes nothing.
   CHECK(log().recovering() || !protocol.asks_witnesses());

@@ -18,6 +18,7 @@ namespace intrusive = boost::intrusive;
 struct RecencyTag;
 struct ActiveTag;
 struct SettleTag;
+struct ResendTag;
 struct NoticeTag;
 struct ApplyTag;
 struct CopyTag;
@@ -35,6 +36,7 @@ inline constexpr size_t kBesideBytes = 1800, kDecodedBytes = 800;
 struct Object : ListHook<RecencyTag>,
                 ListHook<ActiveTag>,
                 ListHook<SettleTag>,
+                ListHook<ResendTag>,
                 ListHook<NoticeTag>,
                 ListHook<ApplyTag>,
                 ListHook<CopyTag>,

@@ -49,7 +49,7 @@ class Objects {
         sender(core, members),
         rows(core, this),
         forms(core, this, &resident_, &alarms_),
-        pending(core, this),
+        pending(core, &members->health, this),
         unanimity(core, &members->health),
         core_(core),
         members_(members),

@@ -34,7 +34,12 @@ void PendingWatch::SettleDue() {
   armed_ = false;
   const Instant now = core_->Now();
   while (!watched_.empty() && watched_.front().host.settle_at <= now) {
-    Settle(watched_.front());
+    Object& object = watched_.front();
+    // The proposer gets the time for one resend.
+    const Duration waited = now - object.host.settle_at + core_->options.settle_after;
+    const Duration left = health_->TimeLeft(object.log().group(), waited / 2);
+    if (left > Duration()) return Arm(left * 2);
+    Settle(object);
   }
   if (!watched_.empty()) Arm(watched_.front().host.settle_at - now);
 }

@@ -1,6 +1,6 @@
 // Watches values that another replica has proposed and that this one has accepted without learning
-// the outcome. If such an entry is still undecided after ShardOptions::settle_after, this replica
-// finishes it.
+// the outcome. If such an entry is still undecided after ShardOptions::settle_after and after four
+// round trips, this replica finishes it.
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_PENDING_WATCH_H_
 
@@ -10,10 +10,12 @@
 namespace paxosstore {
 
 class Objects;
+class PeerHealth;
 
 class PendingWatch {
  public:
-  PendingWatch(ShardCore* core, Objects* objects) : core_(core), objects_(objects) {}
+  PendingWatch(ShardCore* core, PeerHealth* health, Objects* objects)
+      : core_(core), health_(health), objects_(objects) {}
 
   // Starts the timeout after which this replica finishes the object's undecided entry. Call this
   // when it has accepted a new value of another replica there.
@@ -30,6 +32,7 @@ class PendingWatch {
   void SettleDue();
 
   ShardCore* core_;
+  PeerHealth* health_;
   Objects* objects_;
   // The objects with an undecided entry, ordered by when this replica will finish it.
   ObjectList<SettleTag> watched_;

@@ -61,7 +61,13 @@ void AntiEntropy::Start() {
       BUGGIFY(kAntiEntropyAtOnce) ? Milliseconds(1) : core_->options.anti_entropy_every;
   core_->seam.executor->After(pause, core_->Guarded([this] {
     const bool is_due = !std::exchange(step_.hurried, false) && !step_.reading;
-    if (is_due && !core_->backlog.IsFull()) NextStep();
+    // A new step would discard the replies that are still on their way.
+    const bool is_early =
+        step_.awaited > 0 &&
+        std::ranges::any_of(members_->groups.all(), [this](const Group* group) {
+          return core_->Now() - step_.begun < members_->health.ResendTimeout(*group);
+        });
+    if (is_due && !is_early && !core_->backlog.IsFull()) NextStep();
     if (!core_->failed) scrubber_.Step();
     if (!core_->failed) values_.DropResolved();
     if (!core_->failed) elements_->comparer.CompareSome();

@@ -92,7 +92,8 @@ void Inventory::AskNext() {
 
 void Inventory::AskForMore() {
   round_->question = core_->NextRound();
-  round_->answer_by = core_->Now() + core_->options.anti_entropy_every;
+  round_->answer_by = core_->Now() + std::max(core_->options.anti_entropy_every,
+                                              members_->health.ResendTimeout(round_->asked));
   members_->Send(round_->asked, std::make_shared<const Message>(
                                     ListQuery{round_->question, round_->cursors[round_->asked]}));
 }

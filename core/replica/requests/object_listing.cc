@@ -41,8 +41,12 @@ void ObjectListing::Ask(Listing& listing) {
   for (const NodeId node : replicas) {
     if (!listing.replies.contains(node)) context_.ask(node, listing.query);
   }
-  listing.timer = context_.executor->After(context_.resend_after,
-                                           [this, round = listing.query.round] { OnTimer(round); });
+  // The interval grows, because each repetition makes a slow replica list its objects again.
+  const Duration waited = context_.clock->Now() - (listing.deadline - context_.timeout);
+  const Duration interval =
+      std::max(context_.resend_after, std::min(waited, context_.timeout / 12));
+  listing.timer =
+      context_.executor->After(interval, [this, round = listing.query.round] { OnTimer(round); });
 }
 
 void ObjectListing::OnTimer(uint64_t round) {

@@ -150,9 +150,7 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
           });
     }
   }
-  if (CROSSES(kQueuedRequests, queue.size() >= core_->options.queue_total_max)) {
-    return refuse("too many requests are waiting on this shard");
-  }
+  if (const char* const why = load_.Refusal()) return refuse(why);
   if (deadlines.Hangs(*group) && MayWrite(request))
     return refuse("too many writes are waiting for a quorum");
   if (MayGrow(request) && !PLANTED_BUG(kFullDiskIgnored)) {

@@ -11,6 +11,7 @@
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/expiry.h"
 #include "core/replica/requests/held_answers.h"
+#include "core/replica/requests/load_limit.h"
 #include "core/replica/requests/long_reads.h"
 #include "core/replica/requests/object_listing.h"
 #include "core/replica/requests/reader.h"
@@ -94,6 +95,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
 
   ShardCore* core_;
   Members* members_;
+  LoadLimit load_{core_, members_, &queue};
   Objects* objects_;
   const std::function<void(Object&)> recover_;
   Evaluator evaluator_;
