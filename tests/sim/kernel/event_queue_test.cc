@@ -43,6 +43,70 @@ TEST_F(EventQueueTest, EventsRunByTimeAndEqualTimesInTheOrderOfTheCalls) {
   EXPECT_EQ(queue_.dispatched(), 4u);
 }
 
+class BusyActorTest : public EventQueueTest {
+ protected:
+  // Schedules an event that notes its time and costs `cost_ns`.
+  TimerId WorkAt(int64_t ns, ActorId actor, int64_t cost_ns, OnKill on_kill = OnKill::kDrop) {
+    const auto work = [this, cost_ns] {
+      ran_.push_back(static_cast<int>(queue_.now().ns));
+      Spend(Nanoseconds(cost_ns));
+    };
+    return queue_.Schedule(Instant{ns}, actor, EventKind::kTimer, work, on_kill);
+  }
+};
+
+TEST_F(BusyActorTest, OnlyTheEventsOfASlowActorWait) {
+  queue_.SetSlowness(a_, 3);
+  for (const int64_t at : {0, 1, 2}) WorkAt(at, a_, 10 + at);
+  for (const int64_t at : {40, 41}) WorkAt(at, b_, 10);
+  RunAll();
+  EXPECT_EQ(ran_, (std::vector<int>{0, 30, 40, 41, 63}));
+  EXPECT_EQ(queue_.waited(), Nanoseconds(61));
+  EXPECT_EQ(queue_.busy_until(a_), Instant{99});
+}
+
+TEST_F(BusyActorTest, WaitingEventsKeepTheirOrderAndCanBeCancelled) {
+  queue_.SetSlowness(a_, 1);
+  WorkAt(0, a_, 100);
+  const TimerId cancelled = At(10, a_, 9);
+  At(50, a_, 2);
+  queue_.RunUntil(Instant{20});
+  At(100, a_, 3);
+  At(30, a_, 1);
+  queue_.Cancel(cancelled);
+  EXPECT_EQ(queue_.NextTime(), Instant{100});
+  RunAll();
+  EXPECT_EQ(ran_, (std::vector<int>{0, 1, 2, 3}));
+}
+
+TEST_F(BusyActorTest, AMessageLeavesAfterTheWorkBeforeIt) {
+  queue_.SetSlowness(a_, 2);
+  queue_.Schedule(Instant(), a_, EventKind::kPost, [this] {
+    Spend(Nanoseconds(5), 2);
+    WorkAt(7, b_, 0);
+    Spend(Nanoseconds(100));
+    const ScopedFreeWork free_work;
+    Spend(Seconds(1));
+  });
+  WorkAt(1, a_, 0);
+  RunAll();
+  EXPECT_EQ(ran_, (std::vector<int>{27, 220}));
+}
+
+TEST_F(BusyActorTest, APauseHoldsWaitingEventsAndAKillEndsTheWork) {
+  queue_.SetSlowness(a_, 1);
+  for (const int64_t at : {0, 1, 2}) WorkAt(at, a_, 100);
+  WorkAt(3, a_, 0, OnKill::kKeep);
+  queue_.RunUntil(Instant{50});
+  queue_.Pause(a_);
+  queue_.RunUntil(Instant{200});
+  queue_.Resume(a_);
+  queue_.RunUntil(Instant{250});
+  queue_.Kill(a_);
+  RunAll();
+  EXPECT_EQ(ran_, (std::vector<int>{0, 200, 250}));
+}
+
 TEST_F(EventQueueTest, AnEventInThePastRunsNow) {
   queue_.RunUntil(Instant{100});
   At(10, a_, 1);

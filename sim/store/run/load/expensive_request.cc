@@ -86,9 +86,7 @@ class ExpensiveRequest {
     ++rival_writes_;
     for (int i = 0; i < kProbesInRound; ++i) {
       cheap_.Send(NodeAt(probes_++), "load:other", {"GET", "load:other"});
-      const Instant end = world_.now() + kRoundLength / kProbesInRound;
-      world_.RunUntil([this] { return NoteWait(), false; }, end - world_.now());
-      world_.RunTo(end);
+      world_.RunUntil([this] { return NoteWait(), false; }, kRoundLength / kProbesInRound);
     }
   }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/replica/context/shard_options.h"
+#include "sim/store/run/load/load_phase.h"
 #include "sim/store/run/planted.h"
 #include "sim/store/run/run.h"
 #include "tests/nightly/nightly.h"
@@ -58,6 +59,36 @@ class EndPhases : public testing::Test {
   Scenario scenario_;
   ShardOptions& shard_ = *scenario_.world.shard;
 };
+
+class LoadPhase : public EndPhases {
+ protected:
+  LoadPhase() {
+    scenario_.idle = false;
+    scenario_.world.engines = {};
+  }
+};
+
+TEST_F(LoadPhase, AnExpensiveRequestNeitherStarvesNorHoldsTheThread) {
+  using enum LoadSpec::Expensive;
+  for (const LoadSpec::Expensive expensive : {kRemoval, kRead, kScript, kLoop, kBatch}) {
+    scenario_.load = {.expensive = expensive, .elements = 12'000};
+    EXPECT_EQ(FirstFailure(ShortOrNightly(1, 4)), "") << static_cast<int>(expensive);
+  }
+}
+
+TEST_F(LoadPhase, ThroughputSurvivesABurstAndASlowdown) {
+  using enum LoadSpec::Burst;
+  const uint32_t scale = ShortOrNightly(16, 1);
+  for (const LoadSpec::Burst burst : {kStrings, kHashes, kHotKey}) {
+    scenario_.load = {.burst = burst, .slowness = 20 * scale, .in_flight = 1024 / scale};
+    EXPECT_EQ(FirstFailure(1), "") << static_cast<int>(burst);
+  }
+}
+
+TEST_F(LoadPhase, ARequestThatTimesOutHasStarved) {
+  scenario_.load = {.expensive = LoadSpec::Expensive::kLoop, .slowness = 2000};
+  EXPECT_EQ(FirstFailure(1), kNoStarvationName);
+}
 
 TEST_F(EndPhases, AnIdleClusterRemovesItsTombstones) {
   shard_.tombstone_lifetime = Milliseconds(500);
