@@ -96,7 +96,9 @@ void Fetches::OnBreak(NodeId node) {
   for (const auto& [number, fetch] : fetches_) {
     if (fetch.from == node) cut_off.push_back(number);
   }
-  for (const uint64_t number : cut_off) End(number, std::nullopt);
+  for (const uint64_t number : cut_off) {
+    if (Has(number)) End(number, std::nullopt);
+  }
 }
 
 void Fetches::Cancel(uint64_t number) {

@@ -206,6 +206,29 @@ void Forwarder::Forward(Request request, std::optional<EntryId> newer_than, Resu
   AskFirst(number);
 }
 
+uint64_t Forwarder::Delegate(NodeId owner, Request request, ResultFn done) {
+  const uint64_t number = ++last_number_;
+  ForwardedRequest& forwarded = forwarded_[number];
+  forwarded.writes = MayWrite(request);
+  request.waiter = 0;
+  request.forward_id = number;
+  request.delegated = true;
+  forwarded.query.request = std::move(request);
+  forwarded.done = std::move(done);
+  forwarded.begun = context_.clock->Now();
+  forwarded.among = context_.route->members.id;
+  forwarded.order = {owner};
+  Ask(number);
+  return number;
+}
+
+void Forwarder::Abandon(uint64_t number) {
+  const auto abandoned = forwarded_.extract(number);
+  if (abandoned.empty()) return;
+  context_.executor->Cancel(abandoned.mapped().timer);
+  fetches_.Cancel(number);
+}
+
 void Forwarder::AskFirst(uint64_t number) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   forwarded.among = context_.route->members.id;
@@ -256,6 +279,7 @@ void Forwarder::Ask(uint64_t number) {
            query.request, forwarded.asked, number, forwarded.attempts, forwarded.order,
            forwarded.among);
   context_.network->Send(forwarded.asked, std::make_shared<const Message>(std::move(query)));
+  if (forwarded.query.request.delegated) return;  // The local replica watches the time.
   const Duration wait = forwarded.Await(detector_, *context_.network, forwarded.asked_at,
                                         UsualTimeOf(forwarded), request_timeout_);
   forwarded.timer = context_.executor->After(wait, [this, number] { OnTimer(number); });
@@ -289,8 +313,11 @@ void Forwarder::OnTimer(uint64_t number) {
     detector_.request_time().NoteLate(forwarded.asked);
     if (!forwarded.writes) read_time_.NoteLate(forwarded.asked);
     detector_.OnFailure(forwarded.asked, forwarded.service(), forwarded.asked_at, now);
-    SendProbe(detector_, *context_.network, forwarded.asked, forwarded.query.request.object, usual,
-              now);
+    // A replica that was never measured only seems too far away for a probe. Without one, a request
+    // would try it again every second.
+    const bool is_measured = detector_.RoundTrip(forwarded.asked, Instant{INT64_MIN}).has_value();
+    SendProbe(detector_, *context_.network, forwarded.asked, forwarded.query.request.object,
+              is_measured ? usual : Duration(), now);
   }
   forwarded.maybe_done = true;
   GiveUpAttempt(number);
@@ -302,6 +329,7 @@ void Forwarder::GiveUpAttempts(absl::FunctionRef<bool(const ForwardedRequest&)> 
     if (is_cut_off(forwarded)) cut_off.push_back(number);
   }
   for (const uint64_t number : cut_off) {
+    if (!forwarded_.contains(number)) continue;  // An earlier callback has abandoned it.
     ForwardedRequest& forwarded = forwarded_.at(number);
     context_.executor->Cancel(forwarded.timer);
     if (!PLANTED_BUG(kBrokenTakenForRefusal)) forwarded.maybe_done = true;
@@ -327,15 +355,16 @@ void Forwarder::AskNext(uint64_t number, const Result& because) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const size_t replicas = forwarded.order.size();
   forwarded.asked = NodeId();
-  const bool in_time = context_.clock->Now() - forwarded.begun < request_timeout_;
+  const bool may_retry = !forwarded.query.request.delegated &&
+                         context_.clock->Now() - forwarded.begun < request_timeout_;
   const bool has_moved =
       forwarded.among != context_.route->members.id && !PLANTED_BUG(kPassedOnToFormer);
-  if (in_time && has_moved) return AskFirst(number);
+  if (may_retry && has_moved) return AskFirst(number);
   while (forwarded.position % replicas != 0 && !forwarded.CanAskNext(*context_.network))
     ++forwarded.position;
   const bool all_asked = forwarded.position % replicas == 0;
   const bool all_refuse = all_asked && !forwarded.maybe_done;
-  if (!all_refuse && in_time) {
+  if (!all_refuse && may_retry) {
     if (!all_asked) return Ask(number);
     forwarded.timer = context_.executor->After(kAfterAll.At(forwarded.position / replicas),
                                                [this, number] { Ask(number); });
@@ -394,7 +423,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       // The other replicas would refuse it too, so only an earlier attempt can still succeed.
       SOMETIMES_IF(result.for_good && newest, kFinalRefusalWithAttemptInDoubt);
       if (result.for_good && newest) return AwaitLateAnswer(number, result.reason);
-      if (newest && !reply.ticket.has_value()) {
+      if (newest && !reply.ticket.has_value() && !forwarded.query.request.delegated) {
         SOMETIMES(kRefusalCountedAsFailure);
         detector_.OnFailure(from, forwarded.service(), forwarded.asked_at, context_.clock->Now());
       }
@@ -411,6 +440,7 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
 
 void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
   ForwardedRequest& forwarded = forwarded_.at(number);
+  if (forwarded.query.request.delegated) return;
   const auto place = std::ranges::find(forwarded.order, replica);
   if (place == forwarded.order.end() || forwarded.writes || PLANTED_BUG(kLongReadTimesOut)) return;
   DECISION(forwarded.query.request.object, "keeps waiting for number {}: node {} is working on it",

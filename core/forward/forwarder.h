@@ -124,6 +124,10 @@ class Forwarder final : public ShardService {
   void Submit(Request&& request, ResultFn&& done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
+  // These three functions serve the node's own replica, as core/replica/context/owner_link.h says.
+  uint64_t Delegate(NodeId owner, Request request, ResultFn done);
+  void Abandon(uint64_t number);
+  bool IsFetching(uint64_t number) const { return fetches_.Has(number); }
   // Refuses all current and future blocking requests (BLPOP and the like), for a clean shutdown. A
   // request whose pop is already in flight still gets the popped item. Requests that do not block
   // are still forwarded.

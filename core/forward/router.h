@@ -18,10 +18,11 @@
 #include "core/forward/replay_guard.h"
 #include "core/forward/replica_lifecycle.h"
 #include "core/forward/stop_notices.h"
+#include "core/replica/context/owner_link.h"
 
 namespace paxosstore {
 
-class Router final : public ShardService {
+class Router final : public ShardService, public OwnerLink {
  public:
   // The router's dependencies. All pointers must outlive the router, which installs its own
   // handlers on `network`.
@@ -48,6 +49,12 @@ class Router final : public ShardService {
   void Submit(Request&& request, ResultFn&& done) override;
   bool StopWaiting(const std::string& object, uint64_t waiter, bool with_error) override;
   void ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn done) override;
+
+  uint64_t Delegate(NodeId owner, Request request, ResultFn done) override {
+    return forwarder().Delegate(owner, std::move(request), std::move(done));
+  }
+  void Abandon(uint64_t call) override { forwarder_->Abandon(call); }
+  bool IsFetching(uint64_t call) const override { return forwarder_->IsFetching(call); }
 
   // Drains the local replica's requests for the hash slots `slots` (empty means all), before these
   // move to another node. Returns true once no such request is open; call it until then. For one

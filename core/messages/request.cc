@@ -26,7 +26,8 @@ bool MayWait(const Request& request) {
 
 void MoveAndRecycle(Request& from, Request& to) {
   // The binding stops compiling when Request gets another field.
-  auto& [object, commands, id, waiter, connection, unchanged, forward_id, restores] = from;
+  auto& [object, commands, id, waiter, connection, unchanged, forward_id, restores, delegated] =
+      from;
   to.object.swap(object);
   to.commands.swap(commands);
   to.id = id;
@@ -35,6 +36,7 @@ void MoveAndRecycle(Request& from, Request& to) {
   to.unchanged = std::move(unchanged);
   to.forward_id = forward_id;
   to.restores = restores;
+  to.delegated = delegated;
 }
 
 void ReleaseLargeBuffers(Request& request) {

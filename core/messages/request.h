@@ -81,6 +81,9 @@ struct Request {
   // True if the request loads a part of a backup. It may then write model::kRestoreSizeFactor times
   // as much as another request.
   bool restores = false;
+  // True if another replica has sent the request here because it takes this one for the object's
+  // owner. Such a request is not passed on (core/replica/requests/delegation.h).
+  bool delegated = false;
 };
 
 bool MayWrite(const Request& request);

@@ -34,6 +34,7 @@ struct SentChosen {
 // "My writes have been passed over since this entry: propose nothing for so long." It matters only
 // for who writes next (core/replica/requests/fairness.h).
 struct EntryClaim {
+  // This is 0 if the sender is evaluating a long write. Such a claim precedes all others.
   EntryId since;
   uint32_t pause_us = 0;
   friend bool operator==(const EntryClaim&, const EntryClaim&) = default;

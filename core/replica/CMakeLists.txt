@@ -12,6 +12,7 @@ paxosstore_library(core_replica
     protocol/object_protocol.cc protocol/vote_recovery.cc repair/anti_entropy.cc repair/collector.cc repair/damaged_files.cc
     repair/invariants.cc repair/inventory.cc repair/recovery.cc repair/rejoining.cc repair/scrubber.cc
     repair/value_comparer.cc requests/change_watch.cc requests/deadlines.cc requests/evaluator.cc
+    requests/delegated_requests.cc requests/delegation.cc
     requests/expiry.cc requests/fairness.cc requests/held_answers.cc requests/invariants.cc requests/load_limit.cc
     requests/long_reads.cc
     requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc requests/waiting.cc

@@ -211,6 +211,7 @@ absl::Status Read(const wire::ForwardQuery& in, ForwardQuery& out) {
   if (in.has_ticket()) out.ticket = {in.ticket().session(), in.ticket().serial()};
   request.waiter = in.waiter();
   request.restores = in.restores();
+  request.delegated = in.delegated();
   request.forward_id = in.forward_id();
   if (in.has_fetch()) out.fetch = {in.fetch().answer(), in.fetch().offset()};
   for (const wire::ForwardQuery::Command& words : in.commands()) {

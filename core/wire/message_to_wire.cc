@@ -224,6 +224,7 @@ struct BodyToWire {
     }
     to.set_waiter(request.waiter);
     to.set_restores(request.restores);
+    to.set_delegated(request.delegated);
     for (const SeenKey& seen : request.unchanged) {
       wire::ForwardQuery::SeenKey& added = *to.add_unchanged();
       added.set_key(seen.key);

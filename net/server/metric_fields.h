@@ -54,6 +54,8 @@ inline constexpr MetricField<ShardStats> kShardMetrics[] = {
     {&ShardStats::late_votes, "late_votes_total", "Unanimous proposals whose third vote was late."},
     {&ShardStats::prepares, "prepares_total", "Prepare phases of Paxos."},
     {&ShardStats::preempted, "preempted_proposals_total", "Proposals that met a higher ballot."},
+    {&ShardStats::delegated, "delegated_requests_total",
+     "Requests that were sent to the owner of a contended object."},
     {&ShardStats::claims, "claims_total",
      "Requests to other replicas to pause their writes to a contended object."},
     {&ShardStats::tombstones_removed, "tombstones_removed_total",

@@ -13,6 +13,7 @@
 
 namespace paxosstore {
 
+class OwnerLink;
 class WaitingOrder;
 
 class ObjectGate;
@@ -46,6 +47,8 @@ struct ShardContext {
   const ObjectGate* gate = nullptr;
   // Orders the blocked requests of all nodes. If it is null, the nodes race for each element.
   WaitingOrder* waiting_order = nullptr;
+  // Reaches the owners of contended objects. If it is null, the replica proposes all its writes.
+  OwnerLink* owner_link = nullptr;
 };
 
 }  // namespace paxosstore

@@ -32,6 +32,7 @@ void Object::CheckInvariants() const {
         !(HasQueued() || HasBatch() || protocol.reading()));
   CHECK(requests.reading.empty() || protocol.reading());
   for (const OpPtr& op : requests.queued) CHECK(op->done != nullptr && !op->proposed);
+  for (const OpPtr& op : requests.queued) CHECK(!op->merged || op->in_doubt);
   for (const OpPtr& op : requests.reading) CHECK(op->done != nullptr && !op->proposed);
   if (HasQueued()) CHECK_LE(requests.queued.front()->deadline, requests.queued.back()->deadline);
   if (IsClaimed()) CHECK_NE(requests.contention->others.back().node, log().group().SelfId());

@@ -50,8 +50,9 @@ struct Copying {
   Instant import_at = Instant{INT64_MIN};
 };
 
-// The replicas that wait to write a contended object. A replica that keeps losing entries sends a
-// claim, which asks the others to pause their writes (requests/fairness.h).
+// The replicas that wait to write a contended object. A replica that keeps losing entries sends its
+// writes to the owner (requests/delegation.h). If it cannot, it sends a claim, which asks the
+// others to pause their writes (requests/fairness.h).
 struct Contention {
   struct Own {
     // The first log entry that another replica won while this one was waiting to write.
@@ -65,12 +66,25 @@ struct Contention {
     Duration pause = {};
     // The earliest time at which this replica may ask the others to pause again.
     Instant claim_at = {};
+    // The end of the pause for which this replica has last asked.
+    Instant claimed_until = Instant{INT64_MIN};
   };
   struct Other {
     NodeId node;
     EntryId since;
     Instant until;
   };
+  struct Delegating {
+    // This replica sends its writes to the owner until this time.
+    Instant until;
+    // The time that the owner is expected to need for them.
+    Duration round_time;
+    // The newest entry in which the owner has served this replica; 0 if there is none.
+    EntryId served;
+  };
+  std::optional<Delegating> delegating;
+  // When this replica last reported that it is busy with a long write for the next entry.
+  std::optional<Instant> busy_at;
   std::optional<Own> own;
   std::vector<Other> others;
 };

@@ -183,6 +183,7 @@ void Objects::Propose(Object& object, ValuePtr value) {
 // Treats a forwarded request as a hint about the health of the peers: it would have been sent to
 // the preferred replica if that replica were healthy.
 void Objects::OnForwarded(const ForwardQuery& query) {
+  if (query.request.delegated) return;
   if (query.round % kAttemptsMax > 0 && !PLANTED_BUG(kReadAwaitsDeadTwice))
     members_->health.Suspect();
   if (!MayWrite(query.request)) return;

@@ -39,6 +39,14 @@ struct OpState {
   // a quorum read. kOnNewestState: the read is done, so it is refused if it is still too large.
   enum class TooLarge : uint8_t { kNo, kSuspected, kReading, kOnNewestState };
   TooLarge too_large = TooLarge::kNo;
+  // True if the write was sent to the object's owner, where it may take effect. It can then only
+  // succeed or end as unknown (requests/delegation.h).
+  bool in_doubt = false;
+  // True if the request has no client of its own, and stands for Op::parts.
+  bool merged = false;
+  uint8_t failed_delegations = 0;
+  // Identifies the last message that took the request to the object's owner; 0 if there was none.
+  uint64_t call = 0;
   // The time of the request's current proposal, if it has one. Only ShardMetrics depends on this
   // field and the next.
   std::optional<Instant> proposed_at;
@@ -52,6 +60,8 @@ struct Op : OpState {
   // The callback that receives the request's result. It is null once the request is answered; a
   // request that has timed out is kept while its proposal is undecided.
   ResultFn done;
+  // The requests whose commands a merged request consists of, in order.
+  std::vector<std::unique_ptr<Op>> parts;
 };
 using OpPtr = std::unique_ptr<Op>;
 

@@ -17,6 +17,8 @@ namespace {
 // A replica with more unfinished disk writes than this for the object makes no claim, because it
 // would only delay the others.
 constexpr auto kWritesInFlightMax = THRESHOLD(kClaimantWrites, uint32_t{64});
+// These are the bounds of the pause for which a replica asks while it evaluates a long write.
+constexpr Duration kBusyPause = Milliseconds(60), kBusyPauseMost = Milliseconds(500);
 
 Contention& ContentionOf(Object& object) {
   return object.IsContended() ? *object.requests.contention : object.requests.contention.emplace();
@@ -29,17 +31,19 @@ bool CouldPropose(const Object& object) {
 
 }  // namespace
 
-void Fairness::OnChosen(Object& object, bool won) {
-  const bool waits = !won && std::ranges::any_of(object.requests.queued, &Op::writes);
+void Fairness::OnChosen(Object& object, bool is_served) {
+  const bool waits = !is_served && std::ranges::any_of(object.requests.queued, &Op::writes);
   if (waits) PassOver(object);
   if (!object.IsContended()) return;
   Contention& contention = *object.requests.contention;
   if (!waits) contention.own.reset();
+  contention.busy_at.reset();
   std::erase_if(contention.others, [&](const Contention::Other& other) {
     return other.node == object.log().chosen_value()->id.proposer &&
            other.since < object.log().chosen();
   });
-  if (!waits && contention.others.empty()) object.requests.contention.reset();
+  if (!waits && contention.others.empty() && !contention.delegating.has_value())
+    object.requests.contention.reset();
 }
 
 // Returns the longest time for which a claim makes the other replicas pause their writes. The pause
@@ -66,12 +70,26 @@ void Fairness::PassOver(Object& object) {
   own->pause = ExponentialBackoff{first, PauseMax()}.After(own->pause);
   SOMETIMES_IF(own->pause > core_->options.resend_after * 2, kClaimOutlastedResends);
   own->claim_at = now + own->pause * 3;
+  own->claimed_until = now + own->pause;
+  Claim(object, own->since, own->pause);
+}
+
+void Fairness::KeepTurn(Object& object) {
+  const Instant now = core_->Now();
+  std::optional<Instant>& last = ContentionOf(object).busy_at;
+  const Duration elapsed = now - last.value_or(now);
+  if (last.has_value() && elapsed < kBusyPause / 4) return;
+  last = now;
+  // On a slow or crowded thread, the next slice may be far away.
+  Claim(object, EntryId(), std::clamp(elapsed * 3, kBusyPause, kBusyPauseMost));
+}
+
+void Fairness::Claim(const Object& object, EntryId since, Duration pause) {
   ++core_->stats.claims;
-  DECISION(object.name, "claims the next entry for {}: it has waited since entry {}", own->pause,
-           own->since);
+  DECISION(object.name, "claims the next entry for {}: it has waited since entry {}", pause, since);
   PaxosMessage message;
   message.object = object.name;
-  message.claim = {own->since, static_cast<uint32_t>(own->pause.ns / 1000)};
+  message.claim = {since, static_cast<uint32_t>(pause.ns / 1000)};
   members_->SendToOthers(object.log().group(), std::make_shared<const Message>(std::move(message)));
 }
 
@@ -88,7 +106,8 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
                members_->health.detector.RoundTrip(from, overdue).value_or(Duration()));
   const Duration under_way =
       MUTATE(kClaimIgnoresDistance, TimeForWinner(core_->options, round_trip), Duration());
-  const Duration pause = std::min(Microseconds(claim.pause_us), PauseMax()) + under_way;
+  const Duration most = claim.since == EntryId() ? kBusyPauseMost : PauseMax();
+  const Duration pause = std::min(Microseconds(claim.pause_us), most) + under_way;
   const Instant until = core_->Now() + pause;
   std::vector<Contention::Other>& others = ContentionOf(*object).others;
   std::erase_if(others, [&](const Contention::Other& other) { return other.node == from; });

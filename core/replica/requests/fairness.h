@@ -1,4 +1,5 @@
-// Lets replicas that write the same object take turns.
+// Lets replicas that write the same object take turns when they cannot leave their writes to one
+// proposer (delegation.h): during an upgrade, for the store's own writes, or if the owner refuses.
 //
 // Back-off cannot achieve this. The replica that won the previous log entry owns the next one: it
 // may skip the prepare phase. It proposes that entry in the same message that announces the
@@ -31,9 +32,12 @@ class Fairness {
       : core_(core), members_(members), objects_(objects) {}
 
   // Updates the record of which replicas wait to write the object, after a new entry was chosen.
-  // `won` is true if this replica's last proposal took effect. If its writes keep losing, asks the
-  // other replicas to pause theirs.
-  void OnChosen(Object& object, bool won);
+  // `is_served` is true if this replica's last proposal took effect, or the owner proposes for it.
+  // If its writes keep losing, asks the other replicas to pause theirs.
+  void OnChosen(Object& object, bool is_served);
+  // Call this after each slice of a long write. Sends a claim that precedes all others, so that the
+  // other replicas leave the next entry to this one for as long as it makes progress.
+  void KeepTurn(Object& object);
   void Receive(NodeId from, const std::string& name, const EntryClaim& claim);
   // Returns true if this replica must not propose for the object now, because another replica whose
   // writes have waited longer has claimed the next log entry. The object's requests are processed
@@ -42,6 +46,7 @@ class Fairness {
 
  private:
   void PassOver(Object& object);
+  void Claim(const Object& object, EntryId since, Duration pause);
   Duration PauseMax() const;
 
   ShardCore* core_;

@@ -36,10 +36,13 @@ void Requests::CheckInvariants() const {
   int checked = 0;
   for (const Object& object : deadlines.active()) {
     if (++checked > kActiveObjectsChecked) break;
-    CHECK_MSG(!object.HasQueued() || HasReasonToWait(object, *core_, *members_), object.name);
+    CHECK_MSG(!object.HasQueued() || delegation_.IsOpen(object) ||
+                  HasReasonToWait(object, *core_, *members_),
+              object.name);
   }
   queue.CheckInvariants();
   deadlines.CheckInvariants();
+  delegation_.CheckInvariants();
   listing.CheckInvariants();
   waiting.CheckInvariants();
   changes.CheckInvariants();
@@ -54,6 +57,13 @@ void RequestQueue::CheckInvariants() const {
 }
 
 void Deadlines::CheckInvariants() const { CHECK(armed_ || active_.empty()); }
+
+void Delegation::CheckInvariants() const {
+  for (const auto& [name, round] : rounds_) {
+    CHECK(!round.calls.empty());
+    CHECK(round.timer != TimerId());
+  }
+}
 
 void ObjectListing::CheckInvariants() const {
   for (const auto& [round, listing] : listings_) {

@@ -6,6 +6,7 @@
 
 #include "core/base/check.h"
 #include "core/base/decision.h"
+#include "core/base/planted_bug.h"
 #include "core/base/prefetch.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
@@ -91,7 +92,7 @@ void RequestQueue::Finish(OpPtr op, Result result) {
   const bool is_measured = result.outcome == Outcome::kOk && !IsInternalObject(op->request.object);
   if (is_measured) core_->metrics.keys.Add(op->key_counts);
   if (op->expire) return;
-  if (op->takes_over) {
+  if (op->takes_over || op->merged) {
     if (op->done != nullptr) Answer(*op, std::move(result));
     return;
   }
@@ -123,12 +124,32 @@ void RequestQueue::Finish(OpPtr op, Result result) {
 
 void RequestQueue::Answer(Op& op, Result&& result) {
   CHECK(op.done != nullptr);
+  if (op.in_doubt) AnswerDelegated(op, result);
   DECISION_IF(!op.request.commands.empty(), op.request.object, "answers {}: {}", op.request,
               result);
   CHECK(!op.proposed || result.outcome == Outcome::kUnknown);
   if (op.request.id.client != ClientId(0)) result.token = std::max(result.token, Token());
   Answer(std::move(op.done), std::move(result));
   op.done = nullptr;
+}
+
+// Corrects the result of a write that was sent to the object's owner, and ends its parts if it is a
+// merged one.
+void RequestQueue::AnswerDelegated(Op& op, Result& result) {
+  const bool is_ok = result.outcome == Outcome::kOk;
+  if (!is_ok && !PLANTED_BUG(kDelegatedWriteRefused))
+    result = {Outcome::kUnknown, {}, EntryId(), std::move(result.reason)};
+  auto reply = result.replies.begin();
+  for (OpPtr& part : std::exchange(op.parts, {})) {
+    Result own{is_ok || part->writes ? result.outcome : Outcome::kRefused,
+               {},
+               result.version,
+               result.reason};
+    // A transaction that was aborted has no replies.
+    while (reply != result.replies.end() && own.replies.size() < part->request.commands.size())
+      own.replies.push_back(std::move(*reply++));
+    Finish(std::move(part), std::move(own));
+  }
 }
 
 void RequestQueue::Refuse(OpPtr op, Outcome outcome, std::string reason) {

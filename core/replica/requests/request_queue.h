@@ -70,6 +70,7 @@ class RequestQueue {
 
  private:
   void AdvanceDirty();
+  void AnswerDelegated(Op& op, Result& result);
 
   using Finished = std::pair<ResultFn, Result>;
   ShardCore* core_;

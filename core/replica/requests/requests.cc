@@ -24,9 +24,12 @@ bool MayGrow(const Request& request) {
 
 // Returns whether `holds` is true for any unanswered request for the object.
 bool AnyUnanswered(const Object& object, absl::FunctionRef<bool(const Request&)> holds) {
-  const auto any = [holds](const auto& ops) {
+  const auto is_one = [holds](const OpPtr& op) {
+    return op->done != nullptr && holds(op->request);
+  };
+  const auto any = [&](const auto& ops) {
     return std::ranges::any_of(
-        ops, [holds](const OpPtr& op) { return op->done != nullptr && holds(op->request); });
+        ops, [&](const OpPtr& op) { return is_one(op) || std::ranges::any_of(op->parts, is_one); });
   };
   return any(object.requests.queued) || any(object.requests.reading) ||
          (object.HasBatch() && any(object.requests.batch->ops));
@@ -91,10 +94,11 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       objects_(objects),
       recover_(std::move(recover)),
       evaluator_(core, objects, &queue),
+      delegation_(core, members, objects, &queue, &evaluator_),
       long_reads_(core, objects, &queue),
       reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_),
-      writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_,
-              &fairness) {
+      writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_, &fairness,
+              &delegation_) {
   core->scheduler = this;
 }
 
@@ -220,6 +224,7 @@ void Requests::Serve(Object& object) {
   if (object.AwaitsCopy())
     return DECISION(object.name, "lets its requests wait for a copy of the elements");
   if (object.requests.queued.empty()) return;
+  if (delegation_.IsOpen(object)) return delegation_.RefuseDelegated(object);
   if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.requests.queued, &Op::writes))
     return DECISION(object.name,
                     "lets its writes wait for the disk, which has a backlog of {} bytes",
@@ -229,7 +234,9 @@ void Requests::Serve(Object& object) {
 
 void Requests::OnChosen(Object& object) {
   const bool won = object.HasBatch() && writer_.Settle(object);
-  if (!core_->failed) fairness.OnChosen(object, won);
+  const bool delegates = !core_->failed && (object.IsContended() || delegation_.IsOpen(object)) &&
+                         delegation_.OnChosen(object);
+  if (!core_->failed) fairness.OnChosen(object, won || delegates);
   if (object.decoded.entry != object.log().chosen()) object.ForgetDecoded();
   if (!core_->failed) evaluator_.KeepQueueCurrent(object);
   WakeWaiters(object.name, object.log().chosen());
@@ -299,6 +306,7 @@ bool Requests::Vacate(const SlotSet& slots) {
 }
 
 void Requests::Refuse(Object& object, const char* why) {
+  delegation_.Close(object.name);
   const auto refuse = [this, why](OpPtr& op, Outcome outcome) {
     queue.Refuse(std::move(op), outcome, why);
   };

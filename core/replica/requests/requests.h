@@ -8,6 +8,7 @@
 #include "core/replica/objects/objects.h"
 #include "core/replica/requests/change_watch.h"
 #include "core/replica/requests/deadlines.h"
+#include "core/replica/requests/delegation.h"
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/expiry.h"
 #include "core/replica/requests/held_answers.h"
@@ -99,6 +100,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   Objects* objects_;
   const std::function<void(Object&)> recover_;
   Evaluator evaluator_;
+  Delegation delegation_;
   LongReads long_reads_;
   Reader reader_;
   Writer writer_;

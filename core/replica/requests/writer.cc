@@ -103,6 +103,10 @@ void Writer::StartNext(Object& object) {
   // WATCH returns the number of its entry, so it has to see the state at the end of that entry.
   const auto watch = std::find_if(begin, last, IsWatch);
   if (TRIGGER(watch != last, kWrittenBehindWatch)) last = std::find_if(watch + 1, last, Writes);
+  if (object.IsContended() && delegation_->IsDue(object)) {
+    if ((*begin)->writes) return delegation_->Start(object);
+    last = std::find_if(begin, last, Writes);
+  }
   const bool writes = std::any_of(begin, last, Writes);
   if (writes && fairness_->Yields(object)) {
     SOMETIMES(kYielded);

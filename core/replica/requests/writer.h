@@ -6,6 +6,7 @@
 
 #include <vector>
 
+#include "core/replica/requests/delegation.h"
 #include "core/replica/requests/fairness.h"
 #include "core/replica/requests/reader.h"
 
@@ -17,7 +18,8 @@ Value::Expiry ExpiryOf(const model::StoredKeys& keys);
 class Writer {
  public:
   Writer(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,
-         RequestQueue* queue, Evaluator* evaluator, Reader* reader, const Fairness* fairness)
+         RequestQueue* queue, Evaluator* evaluator, Reader* reader, const Fairness* fairness,
+         Delegation* delegation)
       : core_(core),
         clock_(clock),
         objects_(objects),
@@ -25,7 +27,8 @@ class Writer {
         queue_(queue),
         evaluator_(evaluator),
         reader_(reader),
-        fairness_(fairness) {}
+        fairness_(fairness),
+        delegation_(delegation) {}
 
   // Takes the oldest requests from the object's queue, and starts them as one quorum read or, if
   // any of them writes, as one proposal. Leaves them queued if this replica may not propose now.
@@ -56,6 +59,7 @@ class Writer {
   Evaluator* evaluator_;
   Reader* reader_;
   const Fairness* fairness_;
+  Delegation* delegation_;
 };
 
 }  // namespace paxosstore

@@ -50,6 +50,7 @@ void ShardHost::OnOpened(absl::Status status) {
       .engine = stores_.engine.get(),
       .on_failure = [this](absl::Status why) { hooks_.on_failure(std::move(why), false); }};
   context.waiting_order = router_->waiting_order();
+  context.owner_link = &*router_;
   status = hooks_.on_opened(&context);
   if (!status.ok()) return hooks_.on_failure(std::move(status), /*refused=*/true);
   shard_ = std::make_unique<Shard>(lifecycle().Complete(std::move(context)), *options_);

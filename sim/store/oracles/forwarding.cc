@@ -7,8 +7,14 @@
 // 4. A write is retried early at another replica only if the first replica is completely silent.
 // 5. A request that can be repeated does not spend half of its time on one replica.
 // 6. Some seconds after the last fault, writes begin at the preferred replica again.
+//
+// A request that a replica delegates to an object's owner has no choice of replicas. Rules 2 to 6
+// give way to this one:
+//
+// 7. A request is delegated only to a replica that has proposed a chosen entry of its object.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/fault_free.h"
@@ -43,6 +49,10 @@ class ForwardingRules final : public Oracle {
 
   void OnTakenOver(ObservedReplica&, ConfigurationId) override { members_changed_at_ = Now(); }
 
+  void OnChosen(NodeId, const ObjectTrack& object, EntryId, const Value& value) override {
+    proposers_[object.name].insert(value.id.proposer);
+  }
+
   void OnSend(const Hop& hop, const Message& message) override {
     Node& node = nodes_[hop.from];
     if (Now() >= node.next_look) CheckWaits(hop.from, node);
@@ -52,6 +62,13 @@ class ForwardingRules final : public Oracle {
     }
     const auto* query = std::get_if<ForwardQuery>(&message.body);
     if (query == nullptr || query->fetch.has_value() || query->request.forward_id == 0) return;
+    if (query->request.delegated) {
+      if (Judges(tally("delegations"),
+                 cluster().options().guests != nullptr ? kOtherBuild : nullptr) &&
+          !proposers_[query->request.object].contains(hop.to))
+        FailSend(hop, "delegates to a replica that has never owned the object", message);
+      return;
+    }
     const std::pair key(hop.shard, query->round / kAttemptsMax);
     tally().Judged();
     const bool may_repeat = !query->request.id.first;
@@ -207,6 +224,7 @@ class ForwardingRules final : public Oracle {
   }
 
   std::map<NodeId, Node> nodes_;
+  std::map<std::string, std::set<NodeId>> proposers_;  // by object
   Instant members_changed_at_;
   // This is true while the receiver of a write for an earlier process has not rejected it.
   bool owes_ticket_ = false;

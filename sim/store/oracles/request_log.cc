@@ -17,6 +17,21 @@ bool AreSameCommands(const std::vector<model::Command>& a, const std::vector<mod
   });
 }
 
+// A replica may merge the requests of several clients into one. This function splits the commands
+// of `merged` into consecutive parts, each the longest for which `place` finds an operation.
+void PlaceParts(const auto& merged, const auto& place) {
+  constexpr ptrdiff_t kLongestPart = 8;
+  auto part = merged;
+  const ptrdiff_t size = std::ssize(merged.replies);
+  for (ptrdiff_t from = 0, to = 0; from < size; from = std::max(to, from + 1)) {
+    for (to = std::min(size, from + kLongestPart); to > from; --to) {
+      part.commands.assign(merged.commands.begin() + from, merged.commands.begin() + to);
+      part.replies.assign(merged.replies.begin() + from, merged.replies.begin() + to);
+      if (place(part)) break;
+    }
+  }
+}
+
 }  // namespace
 
 RequestLog::RequestLog(const std::vector<std::string>& objects) : objects_(objects.size()) {
@@ -118,18 +133,23 @@ void RequestLog::AddHints(History* history) const {
     for (const auto& [entry, requests] : objects_[number].chosen) {
       std::set<std::pair<ClientId, uint64_t>> names;
       uint32_t position = 0;
+      const auto place = [&, at = entry](const Proposed& request) {
+        Operation* const operation = find(request, at);
+        if (operation == nullptr) return false;
+        // A transaction that was aborted has no replies, and no effect.
+        operation->effect_entry = request.replies.empty() ? EntryId() : at;
+        operation->effect_position = position++;
+        if (operation->fate == Fate::kUnknown) operation->logged_replies = request.replies;
+        return true;
+      };
       for (const Proposed& request : requests) {
         // An entry may hold a retried request twice, and only the first copy takes effect. The
         // second copy is skipped, or it could be matched with another operation that has equal
         // commands.
         const RequestId& id = request.id;
         if (id.client != ClientId(0) && !names.emplace(id.client, id.sequence).second) continue;
-        Operation* const operation = find(request, entry);
-        if (operation == nullptr) continue;
-        // A transaction that was aborted has no replies, and no effect.
-        operation->effect_entry = request.replies.empty() ? EntryId() : entry;
-        operation->effect_position = position++;
-        if (operation->fate == Fate::kUnknown) operation->logged_replies = request.replies;
+        if (!place(request) && id.client.value() >= RequestId::kByReplica)
+          PlaceParts(request, place);
       }
     }
   }

@@ -54,7 +54,8 @@ auto SentFields(const model::Command& m) {
   return std::tie(m.spec->name, m.args, m.submission, m.has_blocked);
 }
 auto SentFields(const Request& m) {
-  return std::tie(m.object, m.commands, m.id, m.waiter, m.unchanged, m.forward_id, m.restores);
+  return std::tie(m.object, m.commands, m.id, m.waiter, m.unchanged, m.forward_id, m.restores,
+                  m.delegated);
 }
 auto SentFields(const Result& m) {
   return std::tie(m.outcome, m.replies, m.version, m.reason, m.for_good, m.token);

@@ -4,7 +4,8 @@
 //
 // 1. A write does not expire while it waits, unless its replica has skipped an entry, or an entry
 //    has an answer that is too large to be remembered at all.
-// 2. A replica whose write is passed over for `resend_after` claims the next entry.
+// 2. A replica whose write is passed over for `resend_after` delegates writes to the owner, or
+//    claims the next entry.
 // 3. The replica with the oldest claim does not wait for younger ones.
 #include <algorithm>
 #include <map>
@@ -144,6 +145,11 @@ class TurnsRules final : public Oracle {
     // elsewhere.
     if (const auto* query = std::get_if<ForwardQuery>(&message.body);
         query != nullptr && objects_.contains(query->request.object)) {
+      if (query->request.delegated) {
+        Replica& replica = objects_[query->request.object].replicas[hop.from];
+        replica.has_claimed = true;
+        return replica.claim.reset();
+      }
       std::erase_if(
           objects_[query->request.object].replicas[hop.from].writes,
           [query](const auto& write) { return write.second.client == query->request.id.client; });
@@ -155,6 +161,8 @@ class TurnsRules final : public Oracle {
     if (paxos->claim.has_value()) {
       Replica& replica = object.replicas[hop.from];
       replica.has_claimed = true;
+      // A claim since entry 0 reports that its sender is evaluating a long write.
+      if (paxos->claim->since == EntryId()) return replica.claim.reset();
       if (!replica.claim.has_value()) replica.claim = {paxos->claim->since, Now()};
       return;
     }
@@ -182,7 +190,8 @@ class TurnsRules final : public Oracle {
     EntryId version;
     std::optional<Instant> passed_over_at;
     // A replica that loses to other writers sends a claim, which asks them to pause so that it can
-    // write. This is true if it has sent one since its own proposal was last chosen.
+    // write. This is true if it has sent one, or has delegated a write, since its own proposal was
+    // last chosen.
     bool has_claimed = false;
     std::optional<Claim> claim;
     std::map<NodeId, Claim> others;

@@ -214,8 +214,8 @@ void ShardRun::CheckBudgets() {
   spent.time = world_.now() - Instant();
   const uint64_t sent = world_.network().total().sent;
   using enum RareChoice;
-  const bool has_hurried =
-      MadeRareChoice(world_, Instant(), {kNoBackoff, kCompeteAtOnce, kResendAtOnce});
+  const bool has_hurried = MadeRareChoice(
+      world_, Instant(), {kNoBackoff, kCompeteAtOnce, kResendAtOnce, kOwnerSuspectedEarly});
   const bool has_repeated =
       has_hurried || MadeRareChoice(world_, Instant(),
                                     {kAntiEntropyAtOnce, kHurryForOne, kTinyPieces,
