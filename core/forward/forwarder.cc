@@ -185,7 +185,8 @@ void Forwarder::Watch(const std::string& object, EntryId seen) {
       return;
     }
     watches_[object].reset();
-    if (result.version != seen) waiting_.OnChosen(object);
+    if (result.version != seen)
+      waiting_.OnChosen(object, seen, result.version, AttachedChangedKeys(result));
     Watch(object, result.version);
   });
 }

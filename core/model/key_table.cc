@@ -13,7 +13,7 @@ namespace paxosstore::model {
 namespace {
 
 // Reserved collection ids, which no real collection has.
-constexpr uint64_t kKeys = 0;
+constexpr uint64_t kKeys = kCollectionOfKeys;
 constexpr uint64_t kExpiries = uint64_t{1} << 63;
 
 std::string ExpiryName(int64_t at_ms, std::string_view key) {

@@ -23,6 +23,9 @@
 
 namespace paxosstore::model {
 
+// The reserved id of the collection whose elements are the keys of the object.
+inline constexpr uint64_t kCollectionOfKeys = 0;
+
 class KeyTable {
  public:
   // Opens the keys of the object that consists of `state` and `elements`. Both must outlive this.

@@ -28,6 +28,20 @@ std::string Pack(KeyType type, std::string_view key, std::string_view group = {}
   return bytes;
 }
 
+struct UnpackedSource {
+  KeyType type;
+  std::string_view key;
+  std::optional<std::string_view> group;
+  std::string_view after;
+};
+
+UnpackedSource UnpackSource(std::string_view source) {
+  Decoder in(source);
+  UnpackedSource parts{static_cast<KeyType>(in.Varint()), in.Bytes(), in.Bytes(), in.Bytes()};
+  if (parts.group->empty() && in.rest() != kEmptyGroupMark) parts.group.reset();
+  return parts;
+}
+
 SourceLevel LevelOfStream(const std::string& key, std::optional<std::string_view> group,
                           std::string_view after, Keyspace& keys) {
   Stream stream(keys, key);
@@ -51,15 +65,10 @@ SourceLevel LevelOfStream(const std::string& key, std::optional<std::string_view
 }
 
 SourceLevel LevelOf(std::string_view source, Keyspace& keys) {
-  Decoder in(source);
-  const auto type = static_cast<KeyType>(in.Varint());
-  const std::string key(in.Bytes());
-  const std::string_view group = in.Bytes(), after = in.Bytes();
+  const auto [type, key, group, after] = UnpackSource(source);
   const KeyEntry* entry = keys.Find(key);
   if (HoldsOther(entry, type)) return {-1, {}};
-  const bool has_group = !group.empty() || in.rest() == kEmptyGroupMark;
-  if (type == KeyType::kStream)
-    return LevelOfStream(key, has_group ? std::optional(group) : std::nullopt, after, keys);
+  if (type == KeyType::kStream) return LevelOfStream(std::string(key), group, after, keys);
   return {entry == nullptr ? 0 : static_cast<int64_t>(entry->elements), {}};
 }
 
@@ -95,6 +104,10 @@ std::vector<std::string> SourcesOf(const Command& command) {
   for (size_t i = 0; i < count; ++i) sources.push_back(Pack(type, command.Key(i)));
   return sources;
 }
+
+std::string_view KeyOfSource(std::string_view source) { return UnpackSource(source).key; }
+
+bool IsSourceOfGroup(std::string_view source) { return UnpackSource(source).group.has_value(); }
 
 bool TakesWhatItFinds(const Command& command) { return command.MayWrite(); }
 

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/model/command.h"
@@ -18,6 +19,10 @@ namespace paxosstore::model {
 // encoded as a string. Equal sources give equal strings, also across commands. REQUIRES: `command`
 // is a blocking command.
 std::vector<std::string> SourcesOf(const Command& command);
+// Returns the key of a source that comes from SourcesOf. The result points into `source`.
+std::string_view KeyOfSource(std::string_view source);
+// Returns whether `source` belongs to a consumer group. Its waiters fail if their key is removed.
+bool IsSourceOfGroup(std::string_view source);
 // Returns whether the command consumes what it reads. XREAD does not, so its entries remain
 // available to others.
 bool TakesWhatItFinds(const Command& command);

@@ -534,9 +534,15 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
   }
   objects.OnForwarded(query);
   if (!query.newer_than.has_value()) return requests.Submit(Request(query.request), answer);
+  const auto answer_poll = [this, alive = core.alive, object = query.request.object,
+                            after = *query.newer_than, answer](Result result) {
+    if (!*alive) return;
+    AttachChangedKeys(requests.changes.KeysBetween(object, after, result.version), result);
+    answer(std::move(result));
+  };
   requests.changes.Await(query.request.object, *query.newer_than,
-                         [this, request = query.request, answer] {
-                           if (!stopped()) requests.Submit(Request(request), answer);
+                         [this, request = query.request, answer_poll] {
+                           if (!stopped()) requests.Submit(Request(request), answer_poll);
                          });
 }
 

@@ -76,7 +76,10 @@ void Waiting::CheckInvariants() const {
   CHECK(checks_majorities_ || crowds_.empty());
   for (const auto& [object, crowd] : crowds_) {
     CHECK(crowd.open > 0 || (!crowd.waiters.empty() && !crowd.changed));
-    for (const WaiterPtr& waiter : crowd.waiters) {
+    CHECK_EQ(crowd.by_number.size(), crowd.waiters.size());
+    for (const auto& [serial, waiter] : crowd.waiters) {
+      CHECK(crowd.unsettled.contains(serial) ||
+            (waiter->seen.has_value() && !waiter->passed_over && !waiter->unknown));
       CHECK(waiter->done != nullptr);
       CHECK(!waiter->taking || crowd.open > 0);
       // A waiter outlives its cancellation only while it may have taken an element.
@@ -87,7 +90,8 @@ void Waiting::CheckInvariants() const {
 }
 
 void ChangeWatch::CheckInvariants() const {
-  for (const auto& [object, watches] : watches_) CHECK(!watches.empty());
+  for (const auto& [object, watches] : watches_)
+    CHECK(!watches.empty() && histories_.contains(object));
 }
 
 void HeldAnswers::CheckInvariants() const {

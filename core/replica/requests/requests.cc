@@ -239,12 +239,19 @@ void Requests::OnChosen(Object& object) {
   if (!core_->failed) fairness.OnChosen(object, won || delegates);
   if (object.decoded.entry != object.log().chosen()) object.ForgetDecoded();
   if (!core_->failed) evaluator_.KeepQueueCurrent(object);
-  WakeWaiters(object.name, object.log().chosen());
+  if (IsAwaited(object.name))
+    ReportChanges(object.name, object.log().chosen(), object.log().chosen_value().get());
 }
 
 void Requests::WakeWaiters(std::string_view object, EntryId version) {
-  waiting.OnChosen(object);
-  changes.OnChosen(object, version);
+  if (IsAwaited(object))
+    ReportChanges(object, version, /*value=*/nullptr);  // A row has no elements.
+}
+
+void Requests::ReportChanges(std::string_view object, EntryId version, const Value* value) {
+  const ChangedKeys keys = KeysChangedBy(value);
+  waiting.OnChosen(object, EntryId(version.value() - 1), version, keys);
+  changes.OnChosen(object, version, keys);
 }
 
 void Requests::TakeOver(Object& object, Batch started, std::vector<OpPtr> queued) {

@@ -92,6 +92,10 @@ class Requests final : public RequestScheduler, public ObjectListener {
 
  private:
   void Serve(Object& object);
+  bool IsAwaited(std::string_view object) const {
+    return waiting.WaitsFor(object) || changes.IsWatched(object);
+  }
+  void ReportChanges(std::string_view object, EntryId version, const Value* value);
   void Refuse(Object& object, const char* why);
 
   ShardCore* core_;

@@ -29,12 +29,11 @@ constexpr Duration kCheckMajorityEvery = Milliseconds(500);
 constexpr int kFailedChecksMax = 2;
 constexpr int kChecksPerPoll = 2;
 
-// The element counts by source. Elements that are assigned to a waiter are subtracted.
-using Levels = std::map<std::string, model::SourceLevel>;
-
-bool FindsOne(const model::Command& command, Levels& levels, bool or_wrong_type) {
+bool FindsOne(const model::Command& command, auto& levels, bool or_wrong_type) {
   for (const std::string& source : SourcesOf(command)) {
-    int64_t& count = levels[source].count;
+    const auto level = levels.find(source);
+    if (level == levels.end()) continue;  // The source is still empty.
+    int64_t& count = level->second.count;
     if (count > 0) {
       if (TakesWhatItFinds(command)) --count;
       return true;
@@ -47,8 +46,7 @@ bool FindsOne(const model::Command& command, Levels& levels, bool or_wrong_type)
 // Assigns elements to the waiters at other nodes, during one pass over the local waiters.
 class RemoteShares {
  public:
-  RemoteShares(const WaitingOrder* order, const std::string& object, Levels& levels)
-      : order_(order) {
+  RemoteShares(const WaitingOrder* order, const std::string& object, auto& levels) : order_(order) {
     for (auto& [source, level] : levels) {
       if (level.count > 0) counts_[HashOfName(source)] = &level.count;
     }
@@ -101,12 +99,6 @@ bool IsOfGroup(const model::Command& command) {
   return command.spec->group == model::CommandGroup::kStream && TakesWhatItFinds(command);
 }
 
-std::vector<model::SourceLevel> LevelsFor(const model::Command& command, const Levels& levels) {
-  std::vector<model::SourceLevel> found;
-  for (const std::string& source : SourcesOf(command)) found.push_back(levels.at(source));
-  return found;
-}
-
 Result NothingAt(EntryId version) {
   return {Outcome::kOk, {model::Reply::NullArray()}, version, {}};
 }
@@ -141,7 +133,13 @@ void Waiting::Start(Request request, ResultFn done) {
         Milliseconds(wait_ms), InTurn([this, object, waiter] { OnTime(object, waiter); }));
   }
   Crowd& crowd = crowds_[object];
-  crowd.waiters.push_back(std::move(waiter));
+  const uint64_t serial = waiter->serial = ++last_serial_;
+  waiter->sources = SourcesOf(waiter->request.commands[0]);
+  crowd.index.Add(serial, waiter->sources);
+  crowd.by_number.emplace(waiter->request.waiter, serial);
+  if (TakesWhatItFinds(waiter->request.commands[0])) crowd.takers.insert(serial);
+  crowd.unsettled.insert(serial);
+  crowd.waiters.emplace(serial, std::move(waiter));
   crowd.changed = true;
   CheckMajoritiesLater();
   if (crowd.open == 0) context_.turn([&] { Serve(object); });
@@ -182,14 +180,22 @@ void Waiting::CheckMajorities() {
   if (!crowds_.empty()) CheckMajoritiesLater();
 }
 
-void Waiting::OnChosen(std::string_view object) {
-  if (crowds_.empty() || PLANTED_BUG(kWaitersNotWoken)) return;
+void Waiting::OnChosen(std::string_view object, EntryId after, EntryId upto,
+                       const ChangedKeys& keys) {
   const auto found = crowds_.find(object);
-  if (found == crowds_.end()) return;
-  DECISION(object, "wakes {} blocked requests: the object has changed",
-           found->second.waiters.size());
-  found->second.changed = true;
-  if (found->second.open == 0) ServeAfter({}, found->first);
+  if (found == crowds_.end() || PLANTED_BUG(kWaitersNotWoken)) return;
+  Crowd& crowd = found->second;
+  const bool has_gap = !crowd.known_upto.has_value() || after > *crowd.known_upto;
+  crowd.known_upto = upto;
+  crowd.index.OnChanged(has_gap ? std::nullopt : keys);
+  if (crowd.index.HasStale() || !crowd.unsettled.empty()) Wake(found->first);
+}
+
+void Waiting::Wake(const std::string& object) {
+  Crowd& crowd = crowds_.at(object);
+  DECISION(object, "checks the changed keys of its {} blocked requests", crowd.waiters.size());
+  crowd.changed = true;
+  if (crowd.open == 0) ServeAfter({}, object);
 }
 
 // Schedules the object's waiters to be served after `pause`. They are never served synchronously,
@@ -204,15 +210,15 @@ void Waiting::ServeAfter(Duration pause, const std::string& object) {
 void Waiting::Serve(const std::string& object) {
   Crowd& crowd = crowds_[object];
   crowd.changed = false;
+  std::set<std::string> sources = crowd.index.TakeStale();
+  if (sources.empty() && crowd.unsettled.empty()) return Yield(object, std::nullopt);
+  for (const uint64_t serial : crowd.unsettled) {
+    const Waiter& waiter = *crowd.waiters.at(serial);
+    sources.insert(waiter.sources.begin(), waiter.sources.end());
+  }
+  crowd.read_covers = last_serial_;
   crowd.checks_since_read = 0;
   ++crowd.open;
-  std::set<std::string> sources;
-  for (const WaiterPtr& waiter : crowd.waiters) {
-    waiter->asked_for = true;
-    for (std::string& source : SourcesOf(waiter->request.commands[0])) {
-      sources.insert(std::move(source));
-    }
-  }
   const model::Command look = model::LevelsOf({sources.begin(), sources.end()});
   context_.submit({object, {look}, {}}, InTurn([this, object, look](const Result& result) {
                     Take(object, look, result);
@@ -220,57 +226,95 @@ void Waiting::Serve(const std::string& object) {
                   }));
 }
 
-void Waiting::Take(const std::string& object, const model::Command& look, const Result& result) {
-  Crowd& crowd = crowds_[object];
-  if (result.outcome != Outcome::kOk) {
-    // New waiters and those that have timed out get the error. The others keep waiting.
-    const std::list<WaiterPtr> waiters = crowd.waiters;
-    for (const WaiterPtr& waiter : waiters) {
-      // A waiter that has timed out meanwhile may have its own attempt in flight.
-      if ((waiter->seen.has_value() && !waiter->over) || waiter->taking) continue;
-      End(object, waiter, {result.outcome, {}, {}, result.reason});
-    }
-    if (!crowd.waiters.empty()) ServeAfter(kAfterRefusal, object);
-    return;
+// New waiters and those that have timed out get the error. The others keep waiting.
+void Waiting::OnFailedRead(const std::string& object, const Result& result) {
+  Crowd& crowd = crowds_.at(object);
+  crowd.index.OnChanged(std::nullopt);
+  for (const uint64_t serial : std::set(crowd.unsettled)) {
+    const WaiterPtr waiter = crowd.waiters.at(serial);
+    // A waiter that has timed out meanwhile may have its own attempt in flight.
+    if ((waiter->seen.has_value() && !waiter->over) || waiter->taking) continue;
+    End(object, waiter, {result.outcome, {}, {}, result.reason});
   }
+  if (!crowd.waiters.empty()) ServeAfter(kAfterRefusal, object);
+}
+
+// Visits the unsettled waiters, and the waiters of each source until its items are used up, all in
+// the order of their arrival.
+void Waiting::Take(const std::string& object, const model::Command& look, const Result& result) {
+  if (result.outcome != Outcome::kOk) return OnFailedRead(object, result);
+  Crowd& crowd = crowds_.at(object);
+  crowd.read_version = result.version;
+  if (!crowd.known_upto.has_value()) crowd.known_upto = result.version;
+  std::set<uint64_t> to_visit = crowd.unsettled;
+  const auto visit_next = [&](const std::string& source, uint64_t after) {
+    if (const auto next = crowd.index.Next(source, after)) to_visit.insert(*next);
+  };
   Levels levels;
   for (size_t i = 0; i < look.args.size(); ++i) {
-    levels[look.args[i]] = model::ParseLevel(result.replies.at(0).items.at(i));
+    const std::string& source = look.args[i];
+    const auto& level = levels[source] = model::ParseLevel(result.replies.at(0).items.at(i));
+    crowd.index.OnRead(source, level.count > 0);
+    if (level.count != 0) visit_next(source, 0);
   }
-  const Levels all = levels;
   RemoteShares remote(context_.order, object, levels);
   std::optional<WaitingOrder::Remote> yields_to;
-  const std::list<WaiterPtr> waiters = crowd.waiters;
-  for (const WaiterPtr& waiter : waiters) {
+  for (const uint64_t serial : to_visit) {
     // The counts would be stale for a waiter that arrived after the read began. The next read
     // covers that waiter.
-    if (waiter->taking || !waiter->asked_for) continue;
-    model::Command& command = waiter->request.commands[0];
+    if (serial > crowd.read_covers) break;
+    // An attempt may have found that the store has failed, which ends all waiters.
+    if (!crowd.waiters.contains(serial)) continue;
+    const WaiterPtr waiter = crowd.waiters.at(serial);
     if (!waiter->listed.has_value()) waiter->listed = ListedWaiter(waiter->request, result.version);
     remote.AssignBefore(*waiter->listed);
-    // If an earlier attempt may have taken effect, its version is kept. With a newer version, a
-    // second element would be taken once the object has forgotten that attempt.
-    RequestId& id = waiter->request.id;
-    if (std::exchange(id.first, false) || !waiter->MayHaveActed()) id.since = result.version;
-    // A new waiter gets an error for a key of the wrong type. The other waiters treat such a key as
-    // empty, unless their consumer group was deleted with the stream.
-    const bool or_wrong_type = IsOfGroup(command) || !waiter->seen.has_value();
-    // An attempt with an unknown outcome may have taken the last element.
-    if (FindsOne(command, levels, or_wrong_type) || waiter->unknown) {
-      Attempt(object, waiter);
-    } else {
-      if (!waiter->seen.has_value()) PinStart(command, LevelsFor(command, levels));
-      waiter->seen = result.version;
-      command.has_blocked = true;
-      DECISION(object, "keeps {} blocked: entry {} has nothing for it", waiter->request,
-               result.version);
-      Levels untouched = all;
-      waiter->passed_over = FindsOne(command, untouched, /*or_wrong_type=*/false);
-      if (waiter->passed_over && !yields_to.has_value()) yields_to = remote.AheadOf(command);
-      if (waiter->over) OnTime(object, waiter);
+    for (const std::string& source : waiter->sources) {
+      if (levels.contains(source) && levels.at(source).count != 0) visit_next(source, serial);
     }
+    if (waiter->taking) continue;
+    Examine(object, waiter, levels);
+    if (waiter->taking) continue;
+    if (waiter->passed_over && !yields_to.has_value())
+      yields_to = remote.AheadOf(waiter->request.commands[0]);
+    if (waiter->over) OnTime(object, waiter);
   }
   Yield(object, std::move(yields_to));
+}
+
+// Lets the waiter try a pop if `levels` has an item for it, and otherwise keeps it blocked.
+void Waiting::Examine(const std::string& object, const WaiterPtr& waiter, Levels& levels) {
+  Crowd& crowd = crowds_.at(object);
+  model::Command& command = waiter->request.commands[0];
+  // If an earlier attempt may have taken effect, its version is kept. With a newer version, a
+  // second element would be taken once the object has forgotten that attempt.
+  RequestId& id = waiter->request.id;
+  if (std::exchange(id.first, false) || !waiter->MayHaveActed()) id.since = crowd.read_version;
+  // A new waiter gets an error for a key of the wrong type. The other waiters treat such a key as
+  // empty, unless their consumer group was deleted with the stream.
+  const bool or_wrong_type = IsOfGroup(command) || !waiter->seen.has_value();
+  // An attempt with an unknown outcome may have taken the last element.
+  if (FindsOne(command, levels, or_wrong_type) || waiter->unknown) return Attempt(object, waiter);
+  DECISION(object, "keeps {} blocked: entry {} has nothing for it", waiter->request,
+           crowd.read_version);
+  if (crowd.index.HasItems(waiter->sources)) {
+    waiter->passed_over = true;
+    crowd.unsettled.insert(waiter->serial);
+  }
+  std::vector<model::SourceLevel> own;
+  for (const std::string& source : waiter->sources) {
+    // Only a read of all its sources shows that a version has nothing for the waiter.
+    if (!levels.contains(source)) return;
+    own.push_back(levels.at(source));
+  }
+  waiter->passed_over = crowd.index.HasItems(waiter->sources);
+  if (!waiter->passed_over) crowd.unsettled.erase(waiter->serial);
+  if (!waiter->seen.has_value() && !TakesWhatItFinds(command)) {
+    PinStart(command, own);
+    crowd.index.Remove(waiter->serial, std::exchange(waiter->sources, SourcesOf(command)));
+    crowd.index.Add(waiter->serial, waiter->sources);
+  }
+  waiter->seen = crowd.read_version;
+  command.has_blocked = true;
 }
 
 // Records to which remote waiter an element is left, if to any. If that waiter does not take the
@@ -291,7 +335,7 @@ void Waiting::Yield(const std::string& object, std::optional<WaitingOrder::Remot
                  node);
         crowds_.at(object).yields_to.reset();
         context_.order->Forget(object, node);
-        OnChosen(object);
+        Wake(object);
       }));
 }
 
@@ -302,21 +346,24 @@ void Waiting::Announce(const std::string& object) {
   const Crowd& crowd = crowds_.at(object);
   if (crowd.waiters.empty()) Yield(object, std::nullopt);
   WaitingOrder::Waiters listed;
-  for (const WaiterPtr& waiter : crowd.waiters) {
+  for (const uint64_t serial : crowd.takers) {
+    const WaiterPtr& waiter = crowd.waiters.at(serial);
     if (listed.size() == THRESHOLD(kAnnouncedWaiters, WaiterNotice::kWaitersMax)) break;
-    if (waiter->listed.has_value() && TakesWhatItFinds(waiter->request.commands[0]))
-      listed.push_back(*waiter->listed);
+    if (!waiter->listed.has_value()) break;
+    listed.push_back(*waiter->listed);
   }
   context_.order->Announce(object, std::move(listed), InTurn([this, object] {
                              const auto found = crowds_.find(object);
                              if (found != crowds_.end() && found->second.yields_to.has_value())
-                               OnChosen(object);
+                               Wake(object);
                            }));
 }
 
 void Waiting::Attempt(const std::string& object, const WaiterPtr& waiter) {
   CHECK(!waiter->taking);
-  ++crowds_[object].open;
+  Crowd& crowd = crowds_.at(object);
+  ++crowd.open;
+  crowd.unsettled.insert(waiter->serial);
   waiter->taking = true;
   DECISION(object, "tries the blocked {} (an earlier attempt may have taken effect: {})",
            waiter->request, waiter->unknown);
@@ -381,6 +428,11 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
   if (waiter->done == nullptr) return;
   const bool was_over = std::exchange(waiter->over, true);
   if (waiter->taking) return;
+  const Crowd& crowd = crowds_.at(object);
+  if (waiter->seen.has_value() && crowd.index.HasItems(waiter->sources)) {
+    waiter->passed_over = true;
+    if (!waiter->MayHaveActed()) waiter->request.id.since = crowd.read_version;
+  }
   // The timeout is final only if no element can be due to this waiter. A client that set the
   // request id may have retried at another replica, which took an element; only the log knows.
   // Also, the waiter to which an element was assigned may not have taken it.
@@ -421,7 +473,11 @@ void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result res
         std::move(done)(std::move(result));
       });
   Crowd& crowd = crowds_[object];
-  crowd.waiters.remove(waiter);
+  crowd.index.Remove(waiter->serial, waiter->sources);
+  crowd.by_number.erase({waiter->request.waiter, waiter->serial});
+  crowd.takers.erase(waiter->serial);
+  crowd.unsettled.erase(waiter->serial);
+  crowd.waiters.erase(waiter->serial);
   if (crowd.waiters.empty() || crowd.open == 0) Announce(object);
   if (crowd.waiters.empty() && crowd.open == 0) crowds_.erase(object);
 }
@@ -429,10 +485,10 @@ void Waiting::End(const std::string& object, const WaiterPtr& waiter, Result res
 bool Waiting::Stop(const std::string& object, uint64_t number, bool with_error) {
   const auto found = crowds_.find(object);
   if (found == crowds_.end()) return false;
-  const auto waiter = std::ranges::find_if(
-      found->second.waiters, [&](const WaiterPtr& one) { return one->request.waiter == number; });
-  if (waiter == found->second.waiters.end()) return false;
-  const WaiterPtr one = *waiter;
+  const Crowd& crowd = found->second;
+  const auto numbered = crowd.by_number.lower_bound({number, 0});
+  if (numbered == crowd.by_number.end() || numbered->first != number) return false;
+  const WaiterPtr one = crowd.waiters.at(numbered->second);
   one->stopped = Stopped(one->seen.value_or(EntryId()), with_error);
   if (!one->taking) End(object, one, *one->stopped);
   return true;
@@ -450,7 +506,8 @@ std::vector<Waiting::WaiterPtr> Waiting::WaitersOf(
     absl::FunctionRef<bool(std::string_view object)> concerns) const {
   std::vector<WaiterPtr> waiters;
   for (const auto& [object, crowd] : crowds_) {
-    if (concerns(object)) waiters.insert(waiters.end(), crowd.waiters.begin(), crowd.waiters.end());
+    if (!concerns(object)) continue;
+    for (const auto& [serial, waiter] : crowd.waiters) waiters.push_back(waiter);
   }
   return waiters;
 }

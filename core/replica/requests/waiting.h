@@ -2,9 +2,10 @@
 // to take: BLPOP and similar commands.
 //
 // A waiter stays at the node that serves its client, whether or not that node holds the object.
-// When the object has a new entry, one read finds out how many elements each key has, and that many
-// waiters try to pop one, in the order of their arrival. Elements that are due to earlier
-// waiters at other nodes are left to them for a short time (waiting_order.h).
+// When an entry changes keys that have waiters, one read finds out how many elements these keys
+// have, and that many waiters try to pop one, in the order of their arrival. The other waiters are
+// not visited (waiter_index.h). Elements that are due to earlier waiters at other nodes are left to
+// them for a short time (waiting_order.h).
 //
 // A replica may miss all messages about an entry. So it reads each object that has idle waiters
 // from a quorum once a second, which makes it learn such entries. The cost of that read does not
@@ -20,16 +21,19 @@
 
 #include <cstdint>
 #include <functional>
-#include <list>
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/functional/function_ref.h"
 #include "core/messages/request.h"
 #include "core/model/command.h"
+#include "core/model/sources.h"
+#include "core/replica/requests/waiter_index.h"
 #include "core/replica/requests/waiting_order.h"
 #include "core/runtime/runtime.h"
 
@@ -63,10 +67,13 @@ class Waiting {
   // REQUIRES: MayWait(request): it is a single blocking command that is allowed to wait.
   void Start(Request request, ResultFn done);
   // Whether blocking requests (BLPOP and the like) are waiting for the object at this node.
-  bool WaitsFor(const std::string& object) const { return crowds_.contains(object); }
-  // Call this when the object has a newer chosen entry. The requests that are blocked on the object
-  // then check it for data again.
-  void OnChosen(std::string_view object);
+  bool WaitsFor(std::string_view object) const {
+    return !crowds_.empty() && crowds_.contains(object);
+  }
+  // Call this when the entries after `after` and up to `upto` are chosen, and have changed `keys`.
+  // The waiters of these keys then check for data again. If earlier entries were not reported, all
+  // waiters of the object do.
+  void OnChosen(std::string_view object, EntryId after, EntryId upto, const ChangedKeys& keys);
   // Ends the blocked request whose Request::waiter id is `waiter`: with an UNBLOCKED error if
   // `with_error` is true, and otherwise as if it had timed out. Returns false if there is no such
   // request. If a pop for it is already in flight, it still gets what that pop takes.
@@ -97,6 +104,9 @@ class Waiting {
     Request request;
     ResultFn done;
     TimerId timer;
+    // The waiter's position in the order of arrival.
+    uint64_t serial = 0;
+    std::vector<std::string> sources;
     // True if the client has set the request id, and so may retry the request at another node.
     bool named = false;
     // True if an earlier pop with this request id has an unknown outcome, and may have taken an
@@ -106,9 +116,6 @@ class Waiting {
     // True once a pop was rejected because the object had changed so often since the preceding read
     // that its deduplication window no longer reached back to that read (Outcome::kExpired).
     bool outrun = false;
-    // True once a read of how many items are available has covered this waiter's keys. The result
-    // of a read that began before the waiter arrived must not be used for it.
-    bool asked_for = false;
     // True once the blocking command's own timeout has passed. The waiter may still have to learn
     // the outcome of a read or a pop before it is answered.
     bool over = false;
@@ -132,9 +139,25 @@ class Waiting {
     bool MayHaveActed() const { return named || unknown; }
   };
   using WaiterPtr = std::shared_ptr<Waiter>;
+  // The element counts by source. Elements that are assigned to a waiter are subtracted.
+  using Levels = std::map<std::string, model::SourceLevel>;
   // The blocked requests (waiters) of one object, and the state of the work to serve them.
   struct Crowd {
-    std::list<WaiterPtr> waiters;
+    // The waiters by their serial numbers, which also stand for them in the next four fields.
+    std::map<uint64_t, WaiterPtr> waiters;
+    WaiterIndex index;
+    std::set<std::pair<uint64_t, uint64_t>> by_number;  // Request::waiter, and the serial number
+    // The waiters that consume what they find, and so are announced to other nodes.
+    std::set<uint64_t> takers;
+    // The waiters that the next read checks even if their keys have not changed, because they are
+    // new, have tried a pop, or were passed over.
+    std::set<uint64_t> unsettled;
+    // The last waiter that had arrived when the latest read began.
+    uint64_t read_covers = 0;
+    // The version of the object that the latest read has seen.
+    EntryId read_version;
+    // The entry up to which all changes have been reported or read.
+    std::optional<EntryId> known_upto;
     // The number of reads, pops and retry timers in progress for this object's waiters. The object
     // is checked for data again only when this is 0.
     size_t open = 0;
@@ -153,8 +176,11 @@ class Waiting {
   std::vector<WaiterPtr> WaitersOf(absl::FunctionRef<bool(std::string_view object)> concerns) const;
   void CheckMajoritiesLater();
   void CheckMajorities();
+  void Wake(const std::string& object);
   void Serve(const std::string& object);
   void Take(const std::string& object, const model::Command& look, const Result& result);
+  void OnFailedRead(const std::string& object, const Result& result);
+  void Examine(const std::string& object, const WaiterPtr& waiter, Levels& levels);
   void Yield(const std::string& object, std::optional<WaitingOrder::Remote> to);
   void Announce(const std::string& object);
   void Attempt(const std::string& object, const WaiterPtr& waiter);
@@ -169,6 +195,7 @@ class Waiting {
 
   const Context context_;
   std::map<std::string, Crowd, std::less<>> crowds_;
+  uint64_t last_serial_ = 0;
   // True while a timer is set for the next check that each object's majority is reachable.
   bool checks_majorities_ = false;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
