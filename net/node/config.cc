@@ -219,6 +219,7 @@ void BindResp(const Io& io, net::ServerOptions* server) {
   io.Time("wait_max", Milliseconds(1), Seconds(3600), &server->wait_max);
   io.Size("bulk_max", 1 << 10, model::kValueBytesMax, &server->bulk_bytes_max);
   io.Size("output_max", 1 << 20, uint64_t{1} << 40, &server->output_bytes_max);
+  io.Size("memory_max", 1 << 20, uint64_t{1} << 40, &server->memory_max);
   io.Time("idle_timeout", Seconds(0), Seconds(1'000'000), &server->idle_timeout);
   io.Time("drain_max", Seconds(1), Seconds(3600), &server->drain_max);
   io.Flag("fan_out", &server->fan_out);

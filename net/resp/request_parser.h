@@ -42,6 +42,10 @@ class RequestParser {
 
   // Returns the error reply to send before closing. REQUIRES: Next has returned kError.
   const model::Reply& error() const { return error_; }
+  // Returns the size of the part of an incomplete request that has been consumed.
+  size_t held_bytes() const {
+    return args_missing_ == 0 ? 0 : request_bytes_ - bulk_left_.value_or(0);
+  }
 
  private:
   // Each Take function consumes one part of a request from `bytes`, and returns kDone when that

@@ -37,6 +37,8 @@ constexpr size_t kSlowLogKeyBytesMax = 128;
 constexpr size_t kSparePendingMax = 4096;
 // An idle connection keeps room for at most this many arguments.
 constexpr auto kIdleArgsMax = THRESHOLD(kIdleArguments, size_t{64});
+// A connection may always buffer this much, and only a larger one counts towards the memory budget.
+constexpr auto kOwnBufferBytes = THRESHOLD(kOwnBufferBytes, size_t{128} << 10);
 // A command on many objects becomes one request per object. Each takes about this much memory.
 constexpr uint64_t kBytesOfRequest = 2 << 10;
 
@@ -111,6 +113,7 @@ void Connection::Start() {
 void Connection::CheckIdle() {
   // A blocked client may have no outstanding read that would detect a disconnect.
   if (session_.waits.has_value() && !reading_ && stream_->broken()) return Close();
+  if (counted_bytes_ > 0) ReadAhead();  // Other clients may have freed memory.
   const Duration timeout = core_->shared->idle_timeout;
   if (timeout <= Seconds(0) || replies_.size() > 0 || in_line_ || session_.subscriptions > 0)
     return;
@@ -145,6 +148,7 @@ void Connection::OnRead(size_t bytes) {
   if (core_->draining_since.has_value() && (output_ended_ || DrainDiscardsInput(*core_)))
     return Read();
   in_.Fill(bytes);
+  if (replies_.size() == 0) read_window_.OnNewPipeline();
   Pump();
   ChargeUnauthenticated(bytes);
 }
@@ -155,7 +159,15 @@ bool Connection::MustWait() const {
          CROSSES(kPipelinedCommands, replies_.size() >= core_->options.pipeline_max) ||
          core_->admission->IsUsedUp(share_) ||
          CROSSES(kPausingOutputBytes, output_bytes() >= core_->options.output_pause_bytes) ||
-         IsOverBudget();
+         IsOverBudget() || ExpectsTooMuch();
+}
+
+inline bool Connection::ExpectsTooMuch() const {
+  // The window shrinks to this size while the memory budget is used up.
+  constexpr size_t kSmallWindow = ReadWindow::kBytesMax / 4;
+  const size_t bytes = read_window_.expected_bytes();
+  if (bytes <= kSmallWindow) return false;
+  return bytes > ReadWindow::kBytesMax || core_->shared->memory.IsUsedUp();
 }
 
 // Commands that put no load on the store bypass the queue, so that operators can inspect an
@@ -204,7 +216,7 @@ void Connection::Pump() {
       held_back_ = false;
       turn_left_ = 0;
       if (argv_.capacity() > kIdleArgsMax) argv_ = std::vector<std::string>();
-      CountReadAhead(0);
+      CountMemory();
       return Read();
     }
     if (status == ParseStatus::kError) {
@@ -231,17 +243,45 @@ void Connection::Pump() {
 // Keeps reading while commands cannot run. A blocked client's disconnect shows only after its
 // pending commands are read, and many clients send a whole pipeline before they read any reply.
 void Connection::ReadAhead() {
+  CountMemory();
   if (closed_ || session_.closing) return;
   if (session_.user.empty()) return WatchLogin();
-  CountReadAhead(in_.bytes().size());
-  constexpr auto kAlwaysReadAhead = THRESHOLD(kOwnReadAheadBytes, size_t{64} << 10);
-  const auto total_max = THRESHOLD(kReadAheadBytes, core_->options.read_ahead_max);
-  if (read_ahead_ > kAlwaysReadAhead && core_->shared->read_ahead.load() > total_max) return;
+  if (in_.bytes().size() > kOwnBufferBytes && core_->shared->memory.IsUsedUp()) return;
   if (session_.waits.has_value() || (waiting_writable_ && !input_ended_)) Read();
 }
 
-void Connection::CountReadAhead(size_t bytes) {
-  if (bytes != read_ahead_) core_->shared->read_ahead += bytes - std::exchange(read_ahead_, bytes);
+void Connection::CountMemory() {
+  const size_t bytes = in_.bytes().size() + parser_.held_bytes() + output_bytes() +
+                       (session_.transaction.broken ? 0 : session_.transaction.bytes) +
+                       session_.transaction.watched_bytes;
+  if (bytes > kOwnBufferBytes && !closed_) return ReportMemory(bytes);
+  if (counted_bytes_ > 0) ReportMemory(0);
+}
+
+void Connection::ReportMemory(size_t bytes) {
+  counted_bytes_ = bytes;
+  // The time for which a client waits for the store is not held against it.
+  const bool awaits_store = !waiting_writable_ && (in_line_ || share_.in_flight > 0);
+  const Instant progress_at =
+      awaits_store ? core_->clock->Now() : std::max(session_.last_command, written_at_);
+  core_->shared->memory.Update({session_.id, core_->thread, bytes, progress_at});
+  if (bytes > 0 && core_->shared->memory.IsAboveHardLimit()) EnforceClientMemory(*core_);
+}
+
+void EnforceClientMemory(ServerCore& here) {
+  while (const auto evicted = here.shared->memory.Evict(here.clock->Now())) {
+    DECISION(kWholeNode, "evicts connection {}, which holds {} bytes", evicted->client,
+             evicted->bytes);
+    ServerCore& core = here.shared->cores[evicted->loop];
+    core.executor->Post([&core, usage = *evicted] {
+      const auto found = core.clients.find(usage.client);
+      if (found == core.clients.end()) return;
+      ++core.counters.connections_closed_slow;
+      core.log->warn("client {}: closed, it holds {} bytes and resp.memory_max is used up",
+                     found->second->session().address, usage.bytes);
+      found->second->Kill();
+    });
+  }
 }
 
 void Connection::Run(std::vector<std::string>& argv) {
@@ -405,6 +445,8 @@ void Connection::Submit(Request& request) {
   pending->bytes = BytesOf(request);
   pending->reply_ticket = Reserve();
   pending->submission = command.submission;
+  pending->is_read = (command.spec->flags & model::kFlagReadOnly) != 0;
+  if (pending->is_read) read_window_.OnStarted();
   core_->admission->Begin(share_, pending->bytes);
   auto done = [self = Ptr(this), pending = std::move(pending)](Result&& result) mutable {
     ServerCore& core = *self->core_;
@@ -412,6 +454,7 @@ void Connection::Submit(Request& request) {
     if (pending->submission != 0) PublishAttached(core, *self, pending->submission, result);
     self->OnAnswered(*pending, IsFailure(result));
     self->Finish(pending->reply_ticket, std::move(result));
+    if (pending->is_read) self->read_window_.OnAnswered(self->replies_.last_reply_bytes());
     if (core.spare_pending.size() < kSparePendingMax)
       core.spare_pending.push_back(std::move(pending));
   };
@@ -489,7 +532,7 @@ void Connection::Close() {
   closed_ = true;
   DECISION(kWholeNode, "closes connection {}, with {} replies open and {} bytes unsent",
            session_.id, replies_.size(), output_bytes());
-  CountReadAhead(0);
+  CountMemory();
   StopWaiting();
   AbandonLogin();
   EndSubscriptions(*core_, session_.id);
@@ -513,7 +556,7 @@ Work Connection::HoldOutput() {
 
 // All replies from one iteration of the event loop are sent in one write.
 void Connection::ScheduleFlush() {
-  if (waiting_writable_) return CloseIfSlow();
+  if (waiting_writable_) return CountMemory();
   if (flush_scheduled_) return;
   flush_scheduled_ = true;
   core_->executor->Post([self = Ptr(this)] {
@@ -531,7 +574,10 @@ void Connection::Flush() {
       written_ = 0;
       replies_.Write(out_);
       if (out_.empty()) break;
-      if (std::exchange(wrote, true)) return ScheduleFlush();  // yield to other connections
+      if (std::exchange(wrote, true)) {
+        CountMemory();
+        return ScheduleFlush();  // yield to other connections
+      }
       writing_.swap(out_);
     }
     const absl::StatusOr<size_t> n = stream_->TryWrite(std::string_view(writing_).substr(written_));
@@ -544,16 +590,14 @@ void Connection::Flush() {
                 "writes only {} bytes to connection {}, and continues at {} of {}", *n, session_.id,
                 written_, writing_.size());
   }
+  if (counted_bytes_ > 0 || replies_.ready_bytes() > 0) CountMemory();
   const bool barrier_is_due = barrier_ != nullptr && replies_.size() == 0;
   if (barrier_is_due || ((held_back_ || !reading_) && !MustWait())) SchedulePump();
   CloseIfDone();
 }
 
 void Connection::WaitWritable() {
-  CloseIfSlow();
-  if (closed_) return;
-  DECISION(kWholeNode, "waits for connection {} to read {} bytes (limit: {})", session_.id,
-           output_bytes(), core_->options.output_bytes_max);
+  DECISION(kWholeNode, "waits for connection {} to read {} bytes", session_.id, output_bytes());
   waiting_writable_ = true;
   stream_->WaitWritable([self = Ptr(this)](absl::Status status) {
     self->waiting_writable_ = false;

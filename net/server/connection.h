@@ -3,8 +3,8 @@
 //
 // Many commands may be in progress at once. The connection passes commands to the store in their
 // order, and the store keeps this order for each object. So commands on one object take effect in
-// their order, and commands on different objects run concurrently. The connection stops reading
-// while too many commands are in progress, or while the client does not read its replies.
+// their order, and commands on different objects run concurrently. The connection starts no command
+// while too many are in progress, or while too many bytes of replies are unsent or expected.
 #ifndef PAXOSSTORE_NET_SERVER_CONNECTION_H_
 #define PAXOSSTORE_NET_SERVER_CONNECTION_H_
 
@@ -19,6 +19,7 @@
 #include "net/resp/request_parser.h"
 #include "net/server/byte_queue.h"
 #include "net/server/core.h"
+#include "net/server/read_window.h"
 #include "net/server/reply_queue.h"
 #include "net/server/server_command.h"
 
@@ -62,7 +63,10 @@ class Connection final
  private:
   void Read();
   void ReadAhead();
-  void CountReadAhead(size_t bytes);
+  // Reports the size of this connection's buffers to the budget of all clients (ClientMemory).
+  void CountMemory();
+  void ReportMemory(size_t bytes);
+  bool ExpectsTooMuch() const;
   void OnRead(size_t bytes);
   // Executes the received commands until more input is needed or the connection has to wait.
   void Pump();
@@ -114,9 +118,9 @@ class Connection final
   ServerCore* core_;
   RequestParser parser_;
   ByteQueue in_;
-  // The number of bytes read while commands could not run; this connection's part of
-  // SharedState::read_ahead.
-  size_t read_ahead_ = 0;
+  // The number of bytes that were last reported to SharedState::memory.
+  size_t counted_bytes_ = 0;
+  ReadWindow read_window_;
   std::vector<std::string> argv_;
   // The barrier command that waits until all earlier commands are answered; null if there is none.
   Work barrier_;
@@ -160,6 +164,9 @@ class Connection final
   // The last time during the server's shutdown at which a command or a reply was in progress.
   Instant busy_at_;
 };
+
+// Disconnects the clients that the memory budget evicts. Each is closed later, by its own loop.
+void EnforceClientMemory(ServerCore& here);
 
 }  // namespace paxosstore::net
 

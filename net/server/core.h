@@ -20,6 +20,7 @@
 #include "core/runtime/system.h"
 #include "net/server/admission.h"
 #include "net/server/backend.h"
+#include "net/server/client_memory.h"
 #include "net/server/command_stats.h"
 #include "net/server/key_walk.h"
 #include "net/server/locked.h"
@@ -106,6 +107,7 @@ struct PendingCommand {
   uint64_t bytes = 0;
   uint64_t reply_ticket = 0;
   uint64_t submission = 0;  // Command::submission
+  bool is_read = false;
 };
 
 struct SharedState;
@@ -156,7 +158,7 @@ struct alignas(kCacheLine) ServerCore {
 
 // The state that all loops share. Any loop may use it.
 struct SharedState {
-  explicit SharedState(size_t loops) : cores(loops) {}
+  SharedState(size_t loops, size_t memory_max) : cores(loops), memory(memory_max) {}
 
   // The state of each event loop.
   std::vector<ServerCore> cores;
@@ -180,8 +182,7 @@ struct SharedState {
 
   // The number of event loops with commands in flight, which share the admission limit equally.
   alignas(kCacheLine) std::atomic<uint32_t> busy_loops = 0;
-  // The total bytes that connections have read ahead while their commands could not run.
-  alignas(kCacheLine) std::atomic<size_t> read_ahead = 0;
+  alignas(kCacheLine) ClientMemory memory;
   std::atomic<uint64_t> next_waiter = 1;
   // The time of the latest script without keys, in microseconds since the Unix epoch.
   std::atomic<int64_t> keyless_time_us = 0;

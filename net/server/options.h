@@ -46,11 +46,11 @@ struct ServerOptions {
   size_t bulk_bytes_max = model::kValueBytesMax;
   // A client's commands are paused while its unsent replies exceed this many bytes.
   size_t output_pause_bytes = THRESHOLD(kPausingOutputBytes, size_t{1} << 20);
-  // A client's connection is closed when its unsent replies exceed this many bytes.
+  // Messages to a subscriber or a monitor cannot be paused, so its connection is closed when its
+  // unsent output exceeds this many bytes.
   size_t output_bytes_max = size_t{256} << 20;
-  // The limit, for all clients together, on the bytes of commands that are read ahead while a
-  // client does not read its replies or is in a blocking command.
-  size_t read_ahead_max = size_t{256} << 20;
+  // The budget for the buffers of all clients together, in bytes (client_memory.h).
+  size_t memory_max = size_t{256} << 20;
   // A client that has been idle this long is disconnected. Zero disables the timeout.
   Duration idle_timeout;
   // How long a stopping node waits for its commands to finish and its replies to be read.

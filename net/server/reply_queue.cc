@@ -35,7 +35,7 @@ void ReplyQueue::Fill(Ticket ticket, model::Reply&& reply, std::string& out) {
   CHECK(!slot.ready);
   slot.ready = true;
   if (slot.silent) return Write(out);
-  const size_t bytes = EncodedBytes(reply);
+  const size_t bytes = last_reply_bytes_ = EncodedBytes(reply);
   if (bytes >= kWriteBytes) {
     slot.long_reply =
         std::make_unique<LongReply>(LongReply{ReplyWriter(std::move(reply), slot.version), bytes});

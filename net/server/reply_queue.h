@@ -36,6 +36,8 @@ class ReplyQueue {
   size_t size() const { return next_ - first_; }
   // The approximate size of the replies and messages that are ready but not appended yet.
   size_t ready_bytes() const { return ready_bytes_; }
+  // The size of the reply that was last passed to Fill, unless it was dropped.
+  size_t last_reply_bytes() const { return last_reply_bytes_; }
 
  private:
   // A reply that is too long for one socket write, and so is encoded in parts.
@@ -57,6 +59,7 @@ class ReplyQueue {
   Ticket next_ = 0;
   Ticket pushes_from_ = 0;  // Pushed messages follow all slots before this ticket.
   size_t ready_bytes_ = 0;
+  size_t last_reply_bytes_ = 0;
 };
 
 }  // namespace paxosstore::net

@@ -68,7 +68,9 @@ void HandOverConnection(ServerCore& core, uint64_t id, std::unique_ptr<Stream> s
 
 Server::Server(System* system, const std::vector<EventLoop*>& loops,
                std::shared_ptr<spdlog::logger> log, ServerOptions options, NodeFacts node)
-    : shared_(loops.size()), first_(shared_.cores.front()), metrics_(loops.front(), &first_) {
+    : shared_(loops.size(), options.memory_max),
+      first_(shared_.cores.front()),
+      metrics_(loops.front(), &first_) {
   shared_.users = std::make_unique<Users>(system, options.users);
   shared_.clients_max = options.clients_max;
   shared_.idle_timeout = options.idle_timeout;
@@ -259,6 +261,7 @@ void Server::ScheduleTick() {
       core.command_stats.SampleRate(core.counters.commands, core.clock->Now());
       CheckSubscribers(core);
     });
+    EnforceClientMemory(first_);
     ScheduleTick();
   });
 }

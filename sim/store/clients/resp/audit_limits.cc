@@ -13,13 +13,14 @@ namespace {
 using absl::StrCat;
 
 // Sends `bytes` on a connection that is blocked, or reads no reply meanwhile. The node must take
-// at least 128 KiB of them, and less than 512 KiB.
+// at least 128 KiB of them, and less than 512 KiB. More than 128 KiB use up the lowered memory
+// budget, so the node must then close the connection after five seconds.
 void SendWithoutReading(Auditor& audit, size_t bytes) {
   Connection& connection = audit.Connect();
   audit.Exchange(connection, {{{"EXISTS", "resp:none"}, ":0"}, {{"CONFIG", "RESETSTAT"}}});
   const bool pauses_early = IS_LOWERED(kPausingOutputBytes);
   Queries queries = {{{"BLPOP", "resp:none", "0"}}};
-  if (pauses_early || (audit.settings.output_max == 0 && audit.random.Below(2) == 0)) {
+  if (pauses_early || audit.random.Below(2) == 0) {
     queries.assign(pauses_early ? 8 : 24,
                    {{"EVAL", "return string.rep(string.rep('x', 256), 256)", "0"}});
   }
@@ -34,6 +35,12 @@ void SendWithoutReading(Auditor& audit, size_t bytes) {
                    "the number of bytes that were read ahead");
   if (bytes > kBytes) audit.client.Sleep((audit.client.now() - began) * 5);
   audit.Require(taken() < 4 * kBytes, "a limit on the bytes that are read ahead");
+  if (bytes > kBytes) {
+    const int64_t clients = audit.Info("clients")["connected_clients"];
+    audit.Require(clients == 2 || audit.client.now() - began > Seconds(2), "no early eviction");
+    audit.client.Sleep(Seconds(5));
+    audit.AwaitInfo("clients", "connected_clients", 1);
+  }
   connection.HangUp(Hangup::kReset);
   audit.AwaitInfo("clients", "connected_clients", 1);
 }
@@ -179,7 +186,7 @@ void AuditLoginBudget(Auditor& audit) {
 }
 
 void AuditReadAhead(Auditor& audit) {
-  if (IS_LOWERED(kReadAheadBytes)) SendWithoutReading(audit, 512 << 10);
+  if (IS_LOWERED(kClientMemoryBytes)) SendWithoutReading(audit, 512 << 10);
   SendWithoutReading(audit, 128 << 10);
 }
 

@@ -45,6 +45,7 @@ std::vector<SettingRange> SettingRangesOf(const NodeConfig& c) {
       {"resp.wait_max", kMs, kHour, c.server.wait_max},
       {"resp.bulk_max", kKiB, 10 * kMiB, c.server.bulk_bytes_max},
       {"resp.output_max", kMiB, kTiB, c.server.output_bytes_max},
+      {"resp.memory_max", kMiB, kTiB, c.server.memory_max},
       {"resp.idle_timeout", 0, kMillion * kSecond, c.server.idle_timeout},
       {"resp.drain_max", kSecond, kHour, c.server.drain_max},
       {"resp.fan_out", 0, 1, c.server.fan_out},
