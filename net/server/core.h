@@ -22,6 +22,7 @@
 #include "net/server/backend.h"
 #include "net/server/client_memory.h"
 #include "net/server/command_stats.h"
+#include "net/server/handshake_queue.h"
 #include "net/server/key_walk.h"
 #include "net/server/locked.h"
 #include "net/server/log_limit.h"
@@ -132,6 +133,7 @@ struct alignas(kCacheLine) ServerCore {
   ServerCounters counters;
   CommandStats command_stats;
   std::unique_ptr<Admission> admission;
+  std::unique_ptr<HandshakeQueue> handshakes;
   // The connections of this event loop, by client id.
   absl::btree_map<uint64_t, ServerClient*> clients;
   absl::btree_set<uint64_t> monitors;  // ids of the clients that ran MONITOR

@@ -1,6 +1,7 @@
 // The budget that all unauthenticated connections of a node share. It bounds their number, the rate
-// at which they are accepted, and the work that they cause on the loops. Password hashing has its
-// own bound (users.h). The class reads no clock and is not thread-safe.
+// at which they are accepted, and the work that they cause on the loops. Password hashing (users.h)
+// and TLS handshakes (handshake_queue.h) have their own bounds. The class reads no clock and is not
+// thread-safe.
 //
 // Each new connection takes one of kPlaces places, and frees it by logging in. Otherwise it keeps
 // the place for at least kGrace, even if it closes, and then has to yield it to a new connection.

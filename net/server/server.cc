@@ -47,7 +47,8 @@ std::unique_ptr<Stream> WithClientTls(ServerCore& core, std::unique_ptr<Stream> 
                      ToString(client), reason, count);
     }
   };
-  return tls->AcceptClient(std::move(stream), core.executor, report);
+  return tls->AcceptClient(std::move(stream), core.executor, report,
+                           [&core](Work step) { core.handshakes->Add(std::move(step)); });
 }
 
 void StartConnection(ServerCore& core, uint64_t id, std::unique_ptr<Stream> stream) {
@@ -86,6 +87,7 @@ Server::Server(System* system, const std::vector<EventLoop*>& loops,
     core.started = now;
     core.command_stats.SampleRate(0, now);
     core.admission = std::make_unique<Admission>(loops[i], &core.options, &shared_.busy_loops);
+    core.handshakes = std::make_unique<HandshakeQueue>(loops[i], core.clock);
     core.shared = &shared_;
     core.thread = i;
     core.executor = loops[i];
@@ -182,7 +184,10 @@ void Server::Accept() {
     if (stream.ok()) {
       OnAccept(*std::move(stream));
       AcceptWaiting();
-      return Accept();
+      // New connections wait in the listen queue for the handshakes of earlier ones, which they
+      // would otherwise evict.
+      if (first_.handshakes->empty()) return Accept();
+      return first_.handshakes->Add([this] { Accept(); });
     }
     // The warning is rate-limited, because a persistent error recurs ten times a second.
     if (const Instant now = first_.clock->Now();
@@ -195,12 +200,16 @@ void Server::Accept() {
 }
 
 // Accepts a batch of waiting connections. On a busy node each iteration of the event loop is long,
-// so with one accept per iteration new clients would wait for minutes.
+// so with one accept per iteration new clients would wait for minutes. The batch is smaller while
+// handshakes wait, because each further step of a handshake waits for one batch.
 void Server::AcceptWaiting() {
   for (int i = 0; i < kAcceptedAtOnce && AcceptDelay() == Duration(); ++i) {
     std::unique_ptr<Stream> stream = listener_->TryAccept();
     if (stream == nullptr) return;
     OnAccept(std::move(stream));
+    if (i >= kAcceptedAtOnce.value() / 8 && !first_.handshakes->empty() &&
+        !first_.draining_since.has_value())
+      return;
   }
 }
 

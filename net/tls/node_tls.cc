@@ -91,10 +91,12 @@ absl::Status NodeTls::Reload() {
 }
 
 std::unique_ptr<TlsStream> NodeTls::AcceptClient(std::unique_ptr<Stream> stream, Executor* loop,
-                                                 TlsStream::OnRefused on_refused) {
+                                                 TlsStream::OnRefused on_refused,
+                                                 TlsStream::Scheduler schedule_handshake) {
   TlsStream::ServerRole role{[this] { return context()->NewServer(/*mutual=*/false); }};
   if (settings_.clients == TlsMode::kRequired) role.plaintext_refusal = kTlsRequiredReply;
   role.lingering = lingering_clients_;
+  role.schedule_handshake = std::move(schedule_handshake);
   return std::make_unique<TlsStream>(
       std::move(stream), loop, std::move(role),
       [this, report = std::move(on_refused)](const std::string& reason) {

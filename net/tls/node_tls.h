@@ -49,7 +49,8 @@ class NodeTls {
 
   // These functions put TLS over a new connection on `loop`. REQUIRES: the mode is not off.
   std::unique_ptr<TlsStream> AcceptClient(std::unique_ptr<Stream> stream, Executor* loop,
-                                          TlsStream::OnRefused on_refused);
+                                          TlsStream::OnRefused on_refused,
+                                          TlsStream::Scheduler schedule_handshake);
   std::unique_ptr<TlsStream> AcceptPeer(std::unique_ptr<Stream> stream, Executor* loop);
   std::unique_ptr<TlsStream> DialPeer(std::unique_ptr<Stream> stream, Executor* loop);
 

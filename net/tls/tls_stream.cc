@@ -65,18 +65,35 @@ struct TlsStream::State : std::enable_shared_from_this<State> {
     if (is_reading || is_readable() || (is_open() && read_done == nullptr)) return;
     is_reading = true;
     lower->Read(input, [this](absl::StatusOr<size_t> size) {
-      is_reading = false;
-      if (is_abandoned || !failure.ok()) return;
-      if (size.value_or(0) > 0) {
-        OnInput({input.data(), *size});
-        if (*size == input.size() && *size < kTlsInputMax) input.resize(2 * *size);
-      } else {
-        input_end = size.ok() ? absl::UnavailableError("closed by the peer") : size.status();
-        if (!is_open()) failure = *input_end;
-      }
-      ReadLower();
-      Deliver();
+      const bool is_handshake = phase == Phase::kHandshake ||
+                                (phase == Phase::kFirstByte && input[0] == kTlsHandshakeRecord);
+      if (is_handshake && size.value_or(0) > 0 && server.schedule_handshake)
+        return ScheduleHandshake(*size);
+      if (OnLowerRead(size)) Deliver();
     });
+  }
+
+  // The completions run separately, so that their work does not count as part of the handshake.
+  void ScheduleHandshake(size_t size) {
+    server.schedule_handshake([weak = weak_from_this(), size] {
+      const std::shared_ptr<State> self = weak.lock();
+      if (self != nullptr && self->OnLowerRead(size)) self->DeliverLater();
+    });
+  }
+
+  // Returns false if the stream had already ended.
+  bool OnLowerRead(const absl::StatusOr<size_t>& size) {
+    is_reading = false;
+    if (is_abandoned || !failure.ok()) return false;
+    if (size.value_or(0) > 0) {
+      OnInput({input.data(), *size});
+      if (*size == input.size() && *size < kTlsInputMax) input.resize(2 * *size);
+    } else {
+      input_end = size.ok() ? absl::UnavailableError("closed by the peer") : size.status();
+      if (!is_open()) failure = *input_end;
+    }
+    ReadLower();
+    return true;
   }
 
   void OnInput(std::string_view bytes) {

@@ -32,6 +32,8 @@ class TlsStream final : public Stream {
   // Called if the handshake fails for another reason than a lost connection. It must not destroy
   // the stream.
   using OnRefused = std::function<void(const std::string& reason)>;
+  // Runs its argument later, on the loop of the stream.
+  using Scheduler = std::function<void(Work)>;
   struct ServerRole {
     // Called if the client's first byte begins a TLS handshake.
     std::function<std::unique_ptr<TlsSession>()> new_session;
@@ -42,6 +44,8 @@ class TlsStream final : public Stream {
     // record after their stream was destroyed. The limit on clients does not cover those sockets,
     // so any beyond kLingeringStreamsMax are closed at once. If this is null, there is no limit.
     std::shared_ptr<std::atomic<int>> lingering = nullptr;
+    // Decides when input of the handshake is processed. If this is null, that happens at once.
+    Scheduler schedule_handshake = nullptr;
   };
 
   // Creates the end that has connected. `executor` is the loop of `lower`.
