@@ -167,7 +167,7 @@ inline bool Connection::ExpectsTooMuch() const {
   constexpr size_t kSmallWindow = ReadWindow::kBytesMax / 4;
   const size_t bytes = read_window_.expected_bytes();
   if (bytes <= kSmallWindow) return false;
-  return bytes > ReadWindow::kBytesMax || core_->shared->memory.IsUsedUp();
+  return CROSSES(kFirstReads, bytes > ReadWindow::kBytesMax) || core_->shared->memory.IsUsedUp();
 }
 
 // Commands that put no load on the store bypass the queue, so that operators can inspect an

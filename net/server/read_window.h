@@ -9,6 +9,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "core/base/threshold.h"
+
 namespace paxosstore::net {
 
 class ReadWindow {
@@ -16,10 +18,10 @@ class ReadWindow {
   // The limit on the expected bytes of one connection.
   static constexpr size_t kBytesMax = size_t{32} << 20;
   // About this many reads of a pipeline may start before the first one is answered.
-  static constexpr size_t kFirstReads = 100;
+  static constexpr auto kFirstReads = THRESHOLD(kFirstReads, size_t{100});
 
   // Call this when commands arrive at a connection that has answered all earlier ones.
-  void OnNewPipeline() { reply_bytes_ = std::max(reply_bytes_, kBytesMax / kFirstReads); }
+  void OnNewPipeline() { reply_bytes_ = std::max(reply_bytes_, kBytesMax / kFirstReads.value()); }
   void OnStarted() { ++reads_; }
   void OnAnswered(size_t bytes) {
     --reads_;

@@ -53,7 +53,9 @@ void PausePeersUnderPipeline(Auditor& audit) {
   audit.client.Sleep(Milliseconds(400));
   const std::string after = audit.Ask({{"CLIENT", "LIST"}, "$"}).text;
   if (IS_LOWERED(kBytesInFlight) || FieldOfClient(after, "long", "omem") != 0u) return;
-  const uint64_t limit = audit.settings.pipeline_max > 0 ? audit.settings.pipeline_max : 1024;
+  const uint64_t limit =
+      std::min<uint64_t>(audit.settings.pipeline_max > 0 ? audit.settings.pipeline_max : 1024,
+                         THRESHOLD(kFirstReads, UINT64_MAX));
   const uint64_t started = FieldOfClient(after, "long", "tot-cmds").value_or(0) -
                            FieldOfClient(before, "long", "tot-cmds").value_or(0);
   audit.Require(started >= std::min<uint64_t>(limit, pipeline.size()),
