@@ -94,11 +94,8 @@ void LoneReplica::HearHealthyOthers() {
 }
 
 void LoneReplica::MeasureRoundTrip(NodeId node, Duration round_trip) {
-  for (int i = 0; i < 2; ++i) {
-    const uint64_t round = core.NextRound();
-    members.health.detector.OnQuery(node, round, core.Now() - round_trip);
-    members.health.detector.OnAnswer(node, round, core.Now());
-  }
+  for (const Instant answered_at : {core.Now() - round_trip, core.Now()})
+    members.health.detector.OnRoundTrip(node, answered_at - round_trip, answered_at);
 }
 
 void LoneReplica::Hear(NodeId from, const PaxosMessage& message) {
