@@ -15,7 +15,7 @@ namespace paxosstore {
 struct ShardOptions {
   // After this time a request ends as kUnknown, or as kRefused if it was never proposed.
   Duration request_timeout = Seconds(3);
-  // The delay before an unanswered message is resent. It doubles up to 16 times this value.
+  // The least delay before an unanswered message is resent. It doubles up to 16 times this value.
   Duration resend_after = Milliseconds(60);
   // The mean delay before a proposal that lost to another proposer is retried. It doubles with each
   // further conflict.
