@@ -14,6 +14,6 @@ paxosstore_library(core_model
     streams/stream_options.cc streams/streams_read.cc streams/streams_write.cc strings/bitfields.cc strings/bits.cc
     strings/counters.cc strings/lcs.cc strings/strings_read.cc strings/strings_write.cc tables/open_table.cc
     tables/table_codec.cc tables/table_errors.cc tables/table_options.cc tables/table_schema.cc tables/tables_read.cc
-    tables/tables_write.cc
+    tables/tables_write.cc hashes/hash.cc hashes/hash_scan.cc strings/string_value.cc
   LINK core_base core_elements absl::btree absl::flat_hash_map absl::status absl::statusor absl::strings Boost::headers
     paxosstore::lua)

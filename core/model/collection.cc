@@ -15,7 +15,7 @@ Collection::Collection(Keyspace& keys, std::string_view key, KeyType type)
 
 std::optional<std::string> Collection::Get(std::string_view name) const {
   if (size() == 0) return std::nullopt;
-  return keys_.elements().Get(ElementName(entry_->collection, name));
+  return keys_.elements().Get(ElementName(entry_->element_id(), name));
 }
 
 bool Collection::Put(std::string_view name, std::string value) {
@@ -27,7 +27,7 @@ bool Collection::Put(std::string_view name, std::string value) {
 void Collection::Put(std::string_view name, std::string value, bool is_new) {
   KeyEntry* entry = keys_.FindForChange(key_);
   if (entry == nullptr) entry = &keys_.Create(key_, type_);
-  keys_.elements().Put(ElementName(entry->collection, name), std::move(value));
+  keys_.elements().Put(ElementName(entry->element_id(), name), std::move(value));
   if (is_new) ++entry->elements;
   entry_ = entry;
 }
@@ -40,13 +40,13 @@ bool Collection::Delete(std::string_view name) {
 
 void Collection::Remove(std::string_view name, bool counts) {
   KeyEntry* entry = keys_.FindForChange(key_);
-  keys_.elements().Delete(ElementName(entry->collection, name));
+  keys_.elements().Delete(ElementName(entry->element_id(), name));
   if (counts) CountRemoved(entry, 1);
 }
 
 void Collection::RemoveRange(std::string_view from, std::string_view to, uint64_t count) {
   KeyEntry* entry = keys_.FindForChange(key_);
-  const uint64_t id = entry->collection;
+  const uint64_t id = entry->element_id();
   keys_.elements().DeleteRange(ElementName(id, from), ElementName(id, to));
   CountRemoved(entry, count);
 }
@@ -78,7 +78,7 @@ void Collection::CountRemoved(KeyEntry* entry, uint64_t count) {
 
 void Collection::Scan(const Range& range, Visit visit) const {
   if (size() == 0) return;
-  const uint64_t id = entry_->collection;
+  const uint64_t id = entry_->element_id();
   const std::string from = ElementName(id, range.from);
   const std::string to = range.to.has_value() ? ElementName(id, *range.to) : CollectionEnd(id);
   const auto without_id = [&](std::string_view name, std::string_view value) {

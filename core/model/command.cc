@@ -9,6 +9,7 @@
 #include "core/model/attached_messages.h"
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
+#include "core/model/key_versions.h"
 #include "core/model/keyspace.h"
 #include "core/model/number.h"
 #include "core/model/object_dump.h"
@@ -152,10 +153,10 @@ std::optional<Reply> ParseCommandInto(std::span<std::string> argv, Command& comm
 
 std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
   CHECK(!argv.empty());
-  static const CommandSpec* const kInternal[] = {LookAt("").spec,          ListKeys("", "", 0).spec,
-                                                 ClearObject("").spec,     CountKeysOf("").spec,
-                                                 FieldsFrom("", "").spec,  LevelsOf({}).spec,
-                                                 DumpObject("", 0, 0).spec};
+  static const CommandSpec* const kInternal[] = {
+      LookAt("").spec,           ListKeys("", "", 0).spec,  ClearObject("").spec,
+      CountKeysOf("").spec,      FieldsFrom("", "").spec,   LevelsOf({}).spec,
+      DumpObject("", 0, 0).spec, FieldsPage("", 0, 0).spec, ConvertHash("").spec};
   for (const CommandSpec* own : kInternal) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);
@@ -176,7 +177,7 @@ std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_
   KeyTable keys(state, elements);
   const KeyEntry* const entry = keys.Find(key);
   if (entry == nullptr) return "";
-  return HasExpired(*entry, state) ? "" : Encode(*entry);
+  return HasExpired(*entry, state) ? "" : WatchedContent(state, *entry);
 }
 
 }  // namespace paxosstore::model

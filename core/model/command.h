@@ -98,13 +98,23 @@ Evaluation Evaluate(const Command& command, ObjectState& state, ElementOverlay& 
 // that the listing stopped early and should be resumed from that name.
 Command ListKeys(std::string object, std::string from, uint64_t most);
 
+// The number of leading bits of a field's place (core/base/place.h) that FieldsPage goes by.
+inline constexpr int kFieldsPageBits = 40;
+// Returns an internal read command for one call of HSCAN, which lists about `count` fields from
+// `place` on. Its reply is: field, value, field ..., and then the next place as an integer, unless
+// the scan has ended. Nodes know this command and the next one from kDataFormatOfLayouts on.
+Command FieldsPage(std::string key, uint64_t place, uint64_t count);
+// Returns an internal command that does one step of the conversion of a hash (hashes/hash.h). Its
+// reply is 1 if more steps are needed, and otherwise 0.
+Command ConvertHash(std::string key);
+
 // The maximum number of hash fields in one reply of FieldsFrom.
 inline constexpr auto kFieldsOfPiece = THRESHOLD(kScannedFields, size_t{16'384});
 // A reply of FieldsFrom ends once its fields and values reach this many bytes.
 inline constexpr auto kBytesOfPiece = THRESHOLD(kScannedFieldBytes, size_t{8} << 20);
-// Returns an internal read command, used for HSCAN, that lists the fields of a hash in byte order,
-// starting at `from`. Its reply is: field, value, field ... It stops after kFieldsOfPiece fields,
-// or once the fields and values reach kBytesOfPiece.
+// Returns an internal read command, used for HSCAN in older data formats, that lists the fields of
+// a hash in byte order, starting at `from`. Its reply is: field, value, field ... It stops after
+// kFieldsOfPiece fields, or once the fields and values reach kBytesOfPiece.
 Command FieldsFrom(std::string key, std::string from);
 
 // Returns an internal read command whose reply is the encoded entry of `key` (see ContentOf), or an
@@ -125,7 +135,7 @@ bool IsAboutWholeObject(const Command& command);
 // KEYS.
 inline constexpr std::string_view kPlaceholderKey = "\xff(a script without keys)";
 
-// Returns the encoded KeyEntry of `key`, or an empty string if the key is missing or has expired.
+// Returns the WatchedContent of `key`, or an empty string if the key is missing or has expired.
 std::string ContentOf(ObjectState& state, ElementOverlay& elements, std::string_view key);
 
 }  // namespace paxosstore::model

@@ -8,6 +8,7 @@
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
 #include "core/model/element_name.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -124,6 +125,7 @@ void KeyTable::Store(const std::string& key, Seen& seen) {
     }
   }
   if (seen.exists) {
+    SplitIfLarge(state_, elements_, seen.entry);
     elements_.Put(ElementName(kKeys, key), Encode(seen.entry));
     if (!seen.stored) ++stored.count;
   } else if (seen.stored) {
@@ -175,10 +177,11 @@ std::vector<std::string> KeyTable::ExpiredAt(int64_t now_ms, size_t most) {
 
 void MoveKeysToElements(ObjectState& state, ElementOverlay& elements) {
   state.stored = CountKeys(state);
-  for (const auto& [key, entry] : state.keys) {
+  for (auto& [key, entry] : state.keys) {
     if (PLANTED_BUG(kFirstKeyLeftBehind) && key == state.keys.begin()->first) continue;
     DECISION(ObjectOfKey(key), "moves key {}, one of {}, into its elements", key,
              state.keys.size());
+    SplitIfLarge(state, elements, entry);
     elements.Put(ElementName(kKeys, key), Encode(entry));
     if (entry.expires_at_ms != 0) elements.Put(ExpiryName(entry.expires_at_ms, key), "");
   }

@@ -9,6 +9,7 @@
 #include "core/base/threshold.h"
 #include "core/model/element_name.h"
 #include "core/model/key_table.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -79,6 +80,25 @@ void RecordClear(ObjectState& state) {
 
 bool RecordWatch(ObjectState& state, std::string_view object, std::string_view key) {
   return CountKeys(state).count > 0 && BeginRecording(state, object, key);
+}
+
+bool EnableLayouts(ObjectState& state) {
+  static_assert(kDataFormatOfLayouts == kDataFormatOfKeyVersions);
+  if (!state.next.may_record) return false;
+  if (!state.versions.has_value())
+    state.versions = KeyVersions{.since = LastUnrecordedWrite(state)};
+  return true;
+}
+
+std::string WatchedContent(const ObjectState& state, const KeyEntry& entry) {
+  // Nodes of version 1.0 compare the values of strings.
+  if (state.next.may_record && IsLargeString(entry))
+    return Encode(
+        KeyEntry{.value = {}, .expires_at_ms = entry.expires_at_ms, .version = entry.version});
+  if (entry.type != KeyType::kHash) return Encode(entry);
+  KeyEntry plain = entry;
+  plain.layout = KeyLayout::kPlain;
+  return Encode(plain);
 }
 
 bool MayBeWrittenAfter(ObjectState& state, ElementOverlay& elements, std::string_view key,

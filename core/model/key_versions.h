@@ -2,7 +2,8 @@
 // key was written, even if it has its old value again.
 //
 // An object whose only key is its own name records nothing, because the object's version is the
-// key's. The recording begins with the first write or WATCH of any other key.
+// key's. The recording begins with the first write or WATCH of any other key, or with
+// EnableLayouts.
 //
 // An existing key has its version in its KeyEntry. For removed keys, the object keeps one version
 // for each of 16,384 hash buckets. So the space is bounded, and the removal of another key rarely
@@ -14,6 +15,7 @@
 #define PAXOSSTORE_CORE_MODEL_KEY_VERSIONS_H_
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "core/elements/element_overlay.h"
@@ -39,6 +41,15 @@ void RecordClear(ObjectState& state);
 // Call this for a WATCH of `key`. Returns true if it has begun the recording, which changes
 // `state`. Otherwise, writes to the key that is named like the object would abort the transaction.
 bool RecordWatch(ObjectState& state, std::string_view object, std::string_view key);
+
+// Call this before a key gets a layout other than kPlain. Returns false if the data format does not
+// allow that. Otherwise the object records versions from now on. So a conversion does not look like
+// a write, and DataFormatOf can tell from the object's head that older nodes cannot read it.
+bool EnableLayouts(ObjectState& state);
+
+// Returns what WATCH remembers of a key besides the object's version: the encoded `entry`, without
+// its layout and without the value of a large string.
+std::string WatchedContent(const ObjectState& state, const KeyEntry& entry);
 
 // Returns true if `key` was written or removed after the log entry `version`, including by the
 // commands evaluated for the next entry. It may also return true if the key is missing, or if the

@@ -17,6 +17,7 @@
 #include "core/model/key_versions.h"
 #include "core/model/limits.h"
 #include "core/model/reply_budget.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -44,7 +45,7 @@ void CountLookups(const Command& command, const Reply& reply, KeyTable& table, K
 uint64_t StringBytesOf(const Command& command, KeyTable& table) {
   uint64_t bytes = 0;
   for (size_t i = 0, count = command.KeyCount(); i < count; ++i) {
-    if (const KeyEntry* const entry = table.Find(command.Key(i))) bytes += entry->value.size();
+    if (const KeyEntry* const entry = table.Find(command.Key(i))) bytes += LengthOf(*entry);
   }
   return bytes;
 }
@@ -53,7 +54,19 @@ void DropElements(const KeyEntry& entry, std::string_view object, ElementOverlay
   if (IsDeclaredObject(object)) ForgetChangeCount(entry, elements);
   // A sorted set without members may still have elements of its rank index.
   if (entry.elements == 0 && entry.type != KeyType::kSortedSet) return;
-  elements.DeleteRange(CollectionBegin(entry.collection), CollectionEnd(entry.collection));
+  elements.DeleteRange(CollectionBegin(entry.element_id()), CollectionEnd(entry.element_id()));
+  if (entry.layout == KeyLayout::kConverting)
+    elements.DeleteRange(CollectionBegin(entry.collection), CollectionEnd(entry.collection));
+}
+
+void CopyElements(ElementOverlay& elements, uint64_t from_id, uint64_t to_id) {
+  std::vector<std::pair<std::string, std::string>> copied;
+  elements.Scan(CollectionBegin(from_id), CollectionEnd(from_id),
+                [&](std::string_view name, std::string_view value) {
+                  copied.emplace_back(OwnName(name), value);
+                  return true;
+                });
+  for (auto& [name, value] : copied) elements.Put(ElementName(to_id, name), std::move(value));
 }
 
 // Records for WATCH that `entry`, the entry of `key`, is written. Returns `entry`.
@@ -134,6 +147,17 @@ KeyEntry* Keyspace::FindForChange(std::string_view key) {
   return HasExpired(*entry, state_) && Live(key) == nullptr ? nullptr : entry;
 }
 
+KeyEntry* Keyspace::FindForConversion(std::string_view key) {
+  if (!EnableLayouts(state_)) return nullptr;
+  changed_ = true;
+  return table_.FindForChange(key);
+}
+
+KeyEntry& Keyspace::SplitIfLarge(KeyEntry& entry, uint64_t new_length) {
+  model::SplitIfLarge(state_, elements_, entry, new_length);
+  return entry;
+}
+
 KeyEntry& Keyspace::Fresh(std::string_view key) {
   KeyEntry* const entry = FindForChange(key);
   changed_ = true;
@@ -146,13 +170,22 @@ KeyEntry& Keyspace::Fresh(std::string_view key) {
 
 KeyEntry& Keyspace::Put(std::string_view key) {
   KeyEntry* const entry = FindForChange(key);
-  return entry != nullptr && entry->type == KeyType::kString ? *entry : Fresh(key);
+  if (entry != nullptr && entry->collection == 0) return *entry;
+  const bool is_string = entry != nullptr && entry->type == KeyType::kString;
+  const int64_t expires_at_ms = is_string ? entry->expires_at_ms : 0;
+  KeyEntry& whole = Fresh(key);
+  whole.expires_at_ms = expires_at_ms;
+  return whole;
 }
 
 KeyEntry& Keyspace::Create(std::string_view key, KeyType type) {
   KeyEntry& entry = Fresh(key);
   entry.type = type;
   entry.collection = ++state_.last_collection;
+  // A simulated run that tests conversions makes every other hash as version 1.0 would.
+  const bool is_old = IS_LOWERED(kConvertedFields) && entry.collection % 2 == 1;
+  if (type == KeyType::kHash && !is_old && EnableLayouts(state_))
+    entry.layout = KeyLayout::kScattered;
   return MarkWritten(state_, elements_, object_, key, entry);
 }
 
@@ -175,26 +208,18 @@ void Keyspace::Rename(const std::string& from, const std::string& to) {
   RecordRemoval(state_, elements_, object_, from);
   table_.Erase(from);
   KeyEntry& renamed = Fresh(to) = std::move(entry);
-  MarkWritten(state_, elements_, object_, to, renamed);
+  SplitIfLarge(MarkWritten(state_, elements_, object_, to, renamed));
 }
 
 void Keyspace::Copy(const std::string& from, const std::string& to) {
   const KeyEntry entry = *Live(from);
-  KeyEntry& copy = entry.type == KeyType::kString ? Fresh(to) : Create(to, entry.type);
+  KeyEntry& copy = entry.collection == 0 ? Fresh(to) : Create(to, entry.type);
   const uint64_t collection = copy.collection;
   copy = entry;
   copy.collection = collection;
   RecordWrite(state_, object_, to, copy);
-  if (entry.type == KeyType::kString) return;
-  std::vector<std::pair<std::string, std::string>> elements;
-  elements_.Scan(CollectionBegin(entry.collection), CollectionEnd(entry.collection),
-                 [&](std::string_view name, std::string_view value) {
-                   elements.emplace_back(OwnName(name), value);
-                   return true;
-                 });
-  for (auto& [name, value] : elements) {
-    elements_.Put(ElementName(collection, name), std::move(value));
-  }
+  if (collection != 0) CopyElements(elements_, entry.element_id(), copy.element_id());
+  if (entry.layout == KeyLayout::kConverting) CopyElements(elements_, entry.collection, collection);
 }
 
 Keyspace::Found Keyspace::FindFrom(std::string_view from, size_t most) {

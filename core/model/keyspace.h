@@ -85,8 +85,18 @@ class Keyspace {
   // Returns the key's entry for modification and records a change. Returns null if there is no such
   // key.
   KeyEntry* FindForChange(std::string_view key);
-  // Returns the string at `key` for writing, and records a change. If the key holds no string, it
-  // is replaced by an empty one without expiry.
+  // Like FindForChange, for a change of the key's layout, which WATCH does not see. Also returns
+  // null if the data format has only one layout.
+  KeyEntry* FindForConversion(std::string_view key);
+  // Asks the replica to convert the hash at `key`, if the data format allows. This is no change.
+  void AskForConversion(std::string_view key) {
+    if (state_.next.may_record) state_.hash_to_convert = key;
+  }
+  // Splits a result of FindForChange into chunks if it is a large string (strings/string_value.h).
+  // Returns `entry`.
+  KeyEntry& SplitIfLarge(KeyEntry& entry, uint64_t new_length = 0);
+  // Returns the string at `key`, whose `value` the caller must replace, and records a change. If
+  // the key holds no string, it is replaced by an empty one without expiry.
   KeyEntry& Put(std::string_view key);
   // Creates a collection without elements, with a new id, and replaces whatever was at `key`.
   // Records a change.
@@ -105,6 +115,7 @@ class Keyspace {
   // Returns the elements of all collections. To change them, first call FindForChange or Create
   // (collection.h).
   ElementOverlay& elements() { return elements_; }
+  const ObjectState& state() const { return state_; }
 
  private:
   const KeyEntry* Live(std::string_view key);

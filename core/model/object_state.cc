@@ -26,13 +26,14 @@
 //   the others, for each key, in ascending byte order:
 //     varint + bytes  key
 //     varint          kind: twice the type (KeyType), plus 1 if it has an expiry time,
-//                     plus 16 if it has a version
+//                     plus 16 if it has a version, plus 32 times its layout (KeyLayout)
 //     varint          version, if it has one, never 0
 //     varint          expiry time in ms, odd kinds only, never 0
-//     varint + bytes  KeyEntry::value, of all but hashes and sets
-//     varint          collection id, of all but strings; never 0, at most the newest one, no two
-//                     alike
-//     varint          number of elements, of all but strings; 0 only of a table or stream
+//     varint + bytes  KeyEntry::value, of all but hashes and sets; empty for a string in chunks
+//     varint          collection id, of all but whole strings; never 0, at most the newest one,
+//                     no two alike
+//     varint          number of elements, of all but whole strings; 0 only of a table or stream
+//     varint          length, only of a string in chunks
 // Examples: {stamp 5, "k" = "v" until 9} is 01 05 01 | 01 6b 01 09 01 76;
 // {stamp 5, newest id 3, "h" = hash 2 with 4 fields} is 02 05 03 01 | 01 68 02 02 04.
 // A key that is stored as an element has the same bytes, starting at the kind.
@@ -48,6 +49,7 @@ constexpr uint64_t kKeysAreElements = 4;
 constexpr uint64_t kScriptTimeFollows = 5;
 constexpr uint64_t kVersionsFollow = 6;
 constexpr uint64_t kKindHasVersion = 16;
+constexpr uint64_t kKindPerLayout = 32;
 // The greatest collection id. It is unreachable in practice, and adding one does not overflow.
 constexpr uint64_t kCollectionMax = uint64_t{1} << 62;
 
@@ -66,7 +68,12 @@ uint64_t FormatOf(const ObjectState& state) {
 
 uint64_t KindOf(const KeyEntry& entry) {
   return 2 * static_cast<uint64_t>(entry.type) + (entry.expires_at_ms == 0 ? 0 : 1) +
-         (entry.version == 0 ? 0 : kKindHasVersion);
+         (entry.version == 0 ? 0 : kKindHasVersion) +
+         kKindPerLayout * static_cast<uint64_t>(entry.layout);
+}
+
+bool IsWholeString(const KeyEntry& entry) {
+  return entry.type == KeyType::kString && entry.layout == KeyLayout::kPlain;
 }
 
 bool HasValue(const KeyEntry& entry) {
@@ -76,6 +83,11 @@ bool HasValue(const KeyEntry& entry) {
 // Returns false if the bytes are not a valid entry.
 bool DecodeEntry(Decoder& in, KeyEntry& entry) {
   uint64_t kind = in.Varint();
+  if (kind >= kKindPerLayout) {
+    if (kind / kKindPerLayout > static_cast<uint64_t>(KeyLayout::kConverting)) return false;
+    entry.layout = static_cast<KeyLayout>(kind / kKindPerLayout);
+    kind %= kKindPerLayout;
+  }
   if (kind >= kKindHasVersion) {
     kind -= kKindHasVersion;
     entry.version = in.Varint();
@@ -88,10 +100,17 @@ bool DecodeEntry(Decoder& in, KeyEntry& entry) {
     if (entry.expires_at_ms == 0) return false;
   }
   if (HasValue(entry)) entry.value = in.Bytes();
-  if (entry.type == KeyType::kString) return in.ok();
+  if (IsWholeString(entry)) return in.ok();
   entry.collection = in.Varint();
   entry.elements = in.Varint();
   if (!in.ok()) return false;
+  if (entry.layout == KeyLayout::kChunked) {
+    const uint64_t length = in.Varint();
+    entry.chunked_bytes = static_cast<uint32_t>(length);
+    return in.ok() && entry.type == KeyType::kString && entry.value.empty() && entry.elements > 0 &&
+           entry.chunked_bytes == length;
+  }
+  if (entry.layout != KeyLayout::kPlain && entry.type != KeyType::kHash) return false;
   if (entry.type == KeyType::kTable) return DecodeTableSchema(entry.value).ok();
   if (!HasValue(entry)) return entry.elements > 0;
   if (entry.type == KeyType::kSortedSet) return entry.elements > 0 && AreRankLevels(entry.value);
@@ -110,7 +129,8 @@ size_t EncodedBytes(const KeyEntry& entry) {
   if (entry.version != 0) bytes += VarintBytes(entry.version);
   if (entry.expires_at_ms != 0) bytes += VarintBytes(static_cast<uint64_t>(entry.expires_at_ms));
   if (HasValue(entry)) bytes += VarintBytes(entry.value.size()) + entry.value.size();
-  if (entry.type == KeyType::kString) return bytes;
+  if (IsWholeString(entry)) return bytes;
+  if (entry.layout == KeyLayout::kChunked) bytes += VarintBytes(entry.chunked_bytes);
   return bytes + VarintBytes(entry.collection) + VarintBytes(entry.elements);
 }
 
@@ -165,9 +185,10 @@ void Put(Encoder& out, const KeyEntry& entry) {
   if (entry.version != 0) out.Varint(entry.version);
   if (entry.expires_at_ms != 0) out.Varint(static_cast<uint64_t>(entry.expires_at_ms));
   if (HasValue(entry)) out.Bytes(entry.value);
-  if (entry.type == KeyType::kString) return;
+  if (IsWholeString(entry)) return;
   out.Varint(entry.collection);
   out.Varint(entry.elements);
+  if (entry.layout == KeyLayout::kChunked) out.Varint(entry.chunked_bytes);
 }
 
 void Put(Encoder& out, const ObjectState& state) {
@@ -204,7 +225,7 @@ bool IdsAreSound(const ObjectState& state) {
   if (state.last_collection > kCollectionMax) return false;
   std::vector<uint64_t> ids;
   for (const auto& [key, entry] : state.keys) {
-    if (entry.type == KeyType::kString) continue;
+    if (IsWholeString(entry)) continue;
     if (entry.collection == 0 || entry.collection > state.last_collection) return false;
     ids.push_back(entry.collection);
   }
@@ -246,10 +267,13 @@ void KeyEntries::ClearForReuse() {
   if (empty()) return;
   spare_.node = extract(begin());
   clear();
-  auto& [value, expires_at_ms, type, collection, elements, version] = spare_.node.mapped();
+  auto& [value, expires_at_ms, type, layout, chunked_bytes, collection, elements, version] =
+      spare_.node.mapped();
   value.clear();
   expires_at_ms = 0;
   type = KeyType::kString;
+  layout = KeyLayout::kPlain;
+  chunked_bytes = 0;
   collection = elements = version = 0;
 }
 

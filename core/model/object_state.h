@@ -6,9 +6,9 @@
 // (core/peers/cluster_time.h), so applying it reads no clock. This time may be earlier than
 // that of the previous entry.
 //
-// The KeyEntry of a string has its value. The KeyEntry of a collection (any other type) has only
-// the id and the number of elements. The elements are stored separately (core/elements), with names
-// that begin with the id (element_name.h). If an object has several keys, they are stored as
+// The KeyEntry of a string usually has its value. The KeyEntry of a collection (any other type) has
+// only the id and the number of elements. The elements are stored separately (core/elements), with
+// names that begin with the id (element_name.h). If an object has several keys, they are stored as
 // elements too, and the head has only their number (key_table.h).
 #ifndef PAXOSSTORE_CORE_MODEL_OBJECT_STATE_H_
 #define PAXOSSTORE_CORE_MODEL_OBJECT_STATE_H_
@@ -39,20 +39,38 @@ inline constexpr size_t kKeyTypes = 7;
 // Returns the reply of TYPE: "string", "hash", "table", "list", "set", "zset", "stream".
 std::string_view ToString(KeyType type);
 
+// How the data of a key is stored. Commands give the same replies in all layouts.
+enum class KeyLayout : uint8_t {
+  kPlain = 0,       // a whole string, a hash with its fields in name order, or any other type
+  kChunked = 1,     // a string whose bytes are elements (strings/string_value.h)
+  kScattered = 2,   // a hash with its fields in the order of their places (hashes/hash.h)
+  kConverting = 3,  // a hash that has fields in both orders
+};
+// The first data format that has layouts other than kPlain.
+inline constexpr uint32_t kDataFormatOfLayouts = 15;
+
 struct KeyEntry {
-  // The type-specific content of the key: the value of a string, the schema of a table
+  // The type-specific content of the key: a whole string, the schema of a table
   // (table_schema.h), the positions of a list's ends (list_span.h), the number of index levels of a
   // sorted set (rank_index.h), or the metadata of a stream (stream.h).
   std::string value;
   int64_t expires_at_ms = 0;  // the expiry time in Unix milliseconds; 0 means never
   KeyType type = KeyType::kString;
-  // The id of the collection, from 1; 0 for a string. An object never reuses an id, so old elements
-  // of a deleted collection cannot appear in a new one.
+  KeyLayout layout = KeyLayout::kPlain;
+  uint32_t chunked_bytes = 0;  // the length of a string that is stored in chunks; otherwise 0
+  // The id of the collection, from 1; 0 for a whole string. An object never reuses an id, so old
+  // elements of a deleted collection cannot appear in a new one.
   uint64_t collection = 0;
   // The number of elements in the collection. Only a table or a stream can exist with 0 elements.
   uint64_t elements = 0;
   // The log entry that last wrote the key, or 0 if that was not recorded (key_versions.h).
   uint64_t version = 0;
+
+  // Returns the id with which the names of the key's elements begin. The scattered fields of a hash
+  // have an id of their own, so that `collection` can hold those that are not converted yet.
+  uint64_t element_id() const {
+    return layout < KeyLayout::kScattered ? collection : collection + (uint64_t{1} << 62);
+  }
   friend bool operator==(const KeyEntry&, const KeyEntry&) = default;
 };
 
@@ -144,7 +162,12 @@ struct ObjectState {
     bool may_record = false;
     // Whether this entry has written a key without recording it.
     bool has_unrecorded_write = false;
+    // Whether large strings must not be split into chunks.
+    bool keeps_strings_whole = false;
   } next = {};
+  // The key of a hash whose conversion a command has asked for (hashes/hash.h). It is neither
+  // encoded nor compared.
+  std::optional<std::string> hash_to_convert = {};
 
   // Returns the time up to which keys have expired, in Unix milliseconds.
   int64_t expired_upto_ms() const { return stamp_ms - margin_ms; }

@@ -10,9 +10,11 @@
 
 #include "core/base/threshold.h"
 #include "core/model/element_name.h"
+#include "core/model/hashes/hash.h"
 #include "core/model/scattered.h"
 #include "core/model/sorted_sets/sorted_set.h"
 #include "core/model/streams/stream_group.h"
+#include "core/model/strings/string_value.h"
 #include "core/model/tables/open_table.h"
 #include "core/model/tables/table_codec.h"
 #include "core/model/tables/table_schema.h"
@@ -83,7 +85,7 @@ void VisitElements(Keyspace& keys, const std::string& key, const KeyEntry& entry
     words = start;
     bytes = 0;
   };
-  ForEachElement(keys, entry.collection, [&](std::string_view name, std::string_view value) {
+  const auto add = [&](std::string_view name, std::string_view value) {
     // A large element gets a command of its own: with others it could exceed the limit of a write.
     const size_t size = name.size() + value.size();
     if (CROSSES(kRebuiltElements, words.size() >= rebuild.words * kElementsAtOnce) ||
@@ -92,7 +94,12 @@ void VisitElements(Keyspace& keys, const std::string& key, const KeyEntry& entry
     rebuild.add(name, value, words);
     bytes += size;
     return emit.wanted();
-  });
+  };
+  if (entry.type == KeyType::kHash) {
+    Hash(keys, key).ScanAll(add);
+  } else {
+    ForEachElement(keys, entry.collection, add);
+  }
   flush();
 }
 
@@ -229,7 +236,7 @@ bool VisitRebuild(Keyspace& keys, const std::string& key, VisitWords visit) {
   Emit emit(visit);
   switch (entry.type) {
     case KeyType::kString:
-      emit({"SET", key, entry.value});
+      emit({"SET", key, ReadString(keys.elements(), entry)});
       return true;
     case KeyType::kTable:
       return VisitTable(keys, key, entry, emit);

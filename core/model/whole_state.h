@@ -21,7 +21,8 @@ Evaluation Evaluate(const Command& command, WholeState& state);
 
 // Returns an encoding of what clients can observe of `state`: two states have equal bytes if and
 // only if no command can distinguish them. The ids of collections do not matter. For an object
-// without collections the result is Encode(state.head).
+// without collections the result is Encode(state.head). This function and the next one require that
+// all keys have the plain layout, as they do without SetNextEntry.
 std::string ObservableBytes(const WholeState& state);
 
 // Returns a human-readable description, such as: k = "v", h = {a: "1"}. Returns "no key" if there

@@ -19,5 +19,6 @@ paxosstore_library(core_replica
     requests/waiting_order.cc requests/writer.cc rows/active_rows.cc rows/bundle_sender.cc rows/invariants.cc
     rows/received_bundles.cc rows/row_evaluator.cc rows/row_requests.cc rows/sent_bundles.cc
     requests/changed_keys.cc requests/waiter_index.cc
+    requests/hash_converter.cc
   LINK core_peers core_cluster core_messages core_elements core_paxoslog core_model absl::btree absl::flat_hash_map
     absl::hash absl::inlined_vector Boost::headers)

@@ -200,6 +200,7 @@ void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
   DECISION(kWholeNode, "drains shard {}, with {} requests open", core.seam.shard,
            requests.queue.size());
   requests.expiry.Stop();
+  requests.converter.Stop();
   collector_.Stop();
   reconfiguration.Stop();
   requests.waiting.RefuseAll("this node is shutting down");

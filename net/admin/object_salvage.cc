@@ -142,6 +142,13 @@ void DropPoppedElements(const model::KeyEntry& list, ElementOverlay* elements) {
   elements->DeleteRange(model::ElementName(id, span.last + '\0'), model::CollectionEnd(id));
 }
 
+bool HasAllChunks(const model::KeyEntry& string, ElementOverlay* elements) {
+  uint64_t chunks = 0;
+  elements->Scan(model::CollectionBegin(string.collection), model::CollectionEnd(string.collection),
+                 [&](std::string_view, std::string_view) { return ++chunks < string.elements; });
+  return chunks == string.elements;
+}
+
 // Creates each key again from its remaining elements, and records the losses. If the object's head
 // is older than its elements, it does not show where a list ends.
 void RebuildKeys(NewestObject* object, bool head_is_current) {
@@ -158,9 +165,17 @@ void RebuildKeys(NewestObject* object, bool head_is_current) {
   state.keys.clear();
   state.stored = {};
   state.versions.reset();
-  for (const auto& [key, before] : old.keys) {
+  for (auto& [key, before] : old.keys) {
+    // The remains of a hash may be from before and after its conversion.
+    if (before.type == model::KeyType::kHash) before.layout = model::KeyLayout::kConverting;
     if (before.type == model::KeyType::kList && head_is_current)
       DropPoppedElements(before, &remains);
+    // A string that has lost a chunk is dropped, because the gap would read as zeros.
+    const bool is_chunked = before.layout == model::KeyLayout::kChunked;
+    if (is_chunked && !HasAllChunks(before, &remains)) {
+      object->damaged_keys.push_back({key, before.elements, 0});
+      continue;
+    }
     model::Keyspace source(old, remains);
     // A command that contradicts the other remains fails, and changes nothing.
     model::VisitRebuild(source, key, [&](const model::Words& words) {
@@ -171,7 +186,8 @@ void RebuildKeys(NewestObject* object, bool head_is_current) {
     model::KeyEntry* const after = state.keys.Find(key);
     if (after != nullptr) after->expires_at_ms = before.expires_at_ms;
     const uint64_t left = after == nullptr ? 0 : after->elements;
-    if (left != before.elements) object->damaged_keys.push_back({key, before.elements, left});
+    if (left != before.elements && !is_chunked)
+      object->damaged_keys.push_back({key, before.elements, left});
   }
   if (state.keys.size() > 1) MoveKeysToElements(state, object->elements);
 }

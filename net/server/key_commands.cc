@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/threshold.h"
@@ -78,7 +79,25 @@ struct KeyPicker : std::enable_shared_from_this<KeyPicker> {
   }
 };
 
-// One call of HSCAN reads the whole hash in pieces, and replies with one page of its fields.
+// Turns the result of model::FieldsPage into the reply of HSCAN.
+Reply HashScanReply(Result result, std::string_view pattern, const Backend& backend) {
+  static_assert(kFieldPlaceBits == model::kFieldsPageBits);
+  if (result.outcome != Outcome::kOk) return OutcomeError(result, backend.QuorumReachable());
+  Reply& page = result.replies.at(0);
+  if (page.kind == Reply::Kind::kError) return std::move(page);
+  std::optional<uint64_t> next;
+  if (page.items.size() % 2 == 1) next = static_cast<uint64_t>(page.items.back().integer);
+  std::vector<Reply> found;
+  for (size_t i = 0; i + 1 < page.items.size(); i += 2) {
+    if (!model::MatchesGlob(page.items[i].text, pattern)) continue;
+    found.push_back(std::move(page.items[i]));
+    found.push_back(std::move(page.items[i + 1]));
+  }
+  return model::CursorReply(FieldCursorOf(next), std::move(found));
+}
+
+// While some node may not know model::FieldsPage, one call of HSCAN reads the whole hash in pieces,
+// and replies with one page of its fields.
 struct FieldScan : std::enable_shared_from_this<FieldScan> {
   Backend* backend;
   std::string object, key;
@@ -190,6 +209,18 @@ OptionalReply HashScan(ServerCall& call) {
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 3, error);
   if (error.has_value()) return error;
   if (!call.core.backend->QuorumReachable(call.ObjectOf(call.argv[1]))) return ClusterDownError();
+  if (call.core.node.data_formats.now >= model::kDataFormatOfLayouts &&
+      !BUGGIFY(kHashScanInPieces)) {
+    Request request;
+    request.object = call.ObjectOf(call.argv[1]);
+    request.commands.push_back(model::FieldsPage(call.argv[1], *from, options.count));
+    auto reply = [backend = call.core.backend, pattern = std::string(options.pattern.value_or("*")),
+                  answer = call.client.Defer()](Result result) mutable {
+      std::move(answer)(HashScanReply(std::move(result), pattern, *backend));
+    };
+    call.core.backend->Submit(std::move(request), std::move(reply));
+    return std::nullopt;
+  }
   auto scan = std::make_shared<FieldScan>();
   scan->backend = call.core.backend;
   scan->object = call.ObjectOf(call.argv[1]);

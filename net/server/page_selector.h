@@ -1,8 +1,8 @@
 // Selects a page in the order of places (core/base/place.h) from names that come in another order.
 //
-// The fields of a hash and the keys of a {tag} are stored in name order, and a cursor is too short
-// to hold a name. So each call of a scan offers all names to a selector. To keep the work of a
-// whole scan linear, pages grow with the number of names: a scan makes 16 passes over them, or
+// The fields of an old hash and the keys of a {tag} are stored in name order, and a cursor is too
+// short to hold a name. So each call of a scan offers all names to a selector. To keep the work of
+// a whole scan linear, pages grow with the number of names: a scan makes 16 passes over them, or
 // reads a million names in total if that is more. It takes more calls only if a page would exceed
 // 32 MiB.
 #ifndef PAXOSSTORE_NET_SERVER_PAGE_SELECTOR_H_

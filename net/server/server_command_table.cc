@@ -208,7 +208,7 @@ constexpr ServerCommand kCommands[] = {
      "readonly",
      "hash",
      "2.8.0",
-     "Some fields with their values, and the next cursor. Each call reads the whole hash.",
+     "Some fields with their values, and the next cursor.",
      HashScan,
      {},
      true,

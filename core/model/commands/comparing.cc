@@ -3,6 +3,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -10,7 +11,8 @@ namespace {
 Reply DeleteIf(Keyspace& keys, const std::string& key, const std::string& value, bool equal) {
   const KeyEntry* entry = keys.Find(key);
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-  if (entry == nullptr || (entry->value == value) != equal) return Reply::Integer(0);
+  if (entry == nullptr || StringEquals(keys.elements(), *entry, value) != equal)
+    return Reply::Integer(0);
   keys.Erase(key);
   return Reply::Integer(1);
 }

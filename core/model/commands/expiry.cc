@@ -74,7 +74,7 @@ Reply SetExpiry(const Command& command, Keyspace& keys, TimeUnit unit) {
   if (*at_ms == 0 || IsPast(*at_ms, keys)) {
     keys.Erase(key);
   } else {
-    keys.FindForChange(key)->expires_at_ms = *at_ms;
+    keys.SplitIfLarge(*keys.FindForChange(key)).expires_at_ms = *at_ms;
   }
   return Reply::Integer(1);
 }
@@ -109,7 +109,7 @@ Reply EvaluatePexpiretime(const Command& command, Keyspace& keys) {
 Reply EvaluatePersist(const Command& command, Keyspace& keys) {
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (entry == nullptr || entry->expires_at_ms == 0) return Reply::Integer(0);
-  keys.FindForChange(command.args[0])->expires_at_ms = 0;
+  keys.SplitIfLarge(*keys.FindForChange(command.args[0])).expires_at_ms = 0;
   return Reply::Integer(1);
 }
 

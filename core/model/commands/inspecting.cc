@@ -9,17 +9,18 @@
 #include "core/model/element_name.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
 
 // Returns Redis's name for the encoding, as far as one applies here.
-std::string_view EncodingOf(const KeyEntry& entry) {
+std::string_view EncodingOf(const KeyEntry& entry, Keyspace& keys) {
   constexpr size_t kShort = 44;
   switch (entry.type) {
     case KeyType::kString:
-      if (ParseInt64(entry.value).has_value()) return "int";
-      return entry.value.size() <= kShort ? "embstr" : "raw";
+      if (LengthOf(entry) > kShort) return "raw";
+      return ParseInt64(ReadString(keys.elements(), entry)).has_value() ? "int" : "embstr";
     case KeyType::kList:
       return "quicklist";
     case KeyType::kHash:
@@ -42,7 +43,7 @@ Reply EvaluateObject(const Command& command, Keyspace& keys) {
   if (args.size() != 2) return WrongArityError("object|" + absl::AsciiStrToLower(args[0]));
   const KeyEntry* const entry = keys.Find(args[1]);
   if (entry == nullptr) return Reply::Null();
-  if (is("encoding")) return Reply::Bulk(std::string(EncodingOf(*entry)));
+  if (is("encoding")) return Reply::Bulk(std::string(EncodingOf(*entry, keys)));
   if (is("freq")) {
     return Reply::Error(
         "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note "
@@ -56,11 +57,15 @@ Reply EvaluateObject(const Command& command, Keyspace& keys) {
 // `samples` is 0, it reads all.
 uint64_t BytesOfElements(const KeyEntry& entry, uint64_t samples, Keyspace& keys) {
   uint64_t seen = 0, bytes = 0;
-  keys.elements().Scan(CollectionBegin(entry.collection), CollectionEnd(entry.collection),
-                       [&](std::string_view name, std::string_view value) {
-                         bytes += name.size() + value.size();
-                         return ++seen != samples;
-                       });
+  const auto sample = [&](uint64_t id) {
+    keys.elements().Scan(CollectionBegin(id), CollectionEnd(id),
+                         [&](std::string_view name, std::string_view value) {
+                           bytes += name.size() + value.size();
+                           return ++seen < samples || samples == 0;
+                         });
+  };
+  sample(entry.element_id());
+  if (entry.layout == KeyLayout::kConverting) sample(entry.collection);
   return samples == 0 || seen < samples ? bytes : bytes * std::max(entry.elements, seen) / seen;
 }
 
@@ -79,7 +84,7 @@ Reply EvaluateMemory(const Command& command, Keyspace& keys) {
   }
   const KeyEntry* const entry = keys.Find(args[1]);
   if (entry == nullptr) return Reply::Null();
-  uint64_t bytes = args[1].size() + sizeof(KeyEntry) + entry->value.size();
+  uint64_t bytes = args[1].size() + sizeof(KeyEntry) + LengthOf(*entry);
   if (entry->type != KeyType::kString) bytes += BytesOfElements(*entry, samples, keys);
   return Reply::Integer(static_cast<int64_t>(bytes));
 }

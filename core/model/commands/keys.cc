@@ -6,6 +6,7 @@
 
 #include "core/model/change_counts.h"
 #include "core/model/commands/families.h"
+#include "core/model/key_versions.h"
 #include "core/model/number.h"
 
 namespace paxosstore::model {
@@ -34,7 +35,7 @@ Reply EvaluateType(const Command& command, Keyspace& keys) {
 // it has expired.
 Reply EvaluateLookAt(const Command& command, Keyspace& keys) {
   const KeyEntry* const entry = keys.Find(command.args[0]);
-  std::string content = entry == nullptr ? "" : Encode(*entry);
+  std::string content = entry == nullptr ? "" : WatchedContent(keys.state(), *entry);
   if (IsDeclaredObject(keys.ObjectOf(command.args[0])))
     content = WithChangeCount(std::move(content), keys.elements());
   return Reply::Bulk(std::move(content));

@@ -10,12 +10,14 @@
 #include "core/model/collection.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
+#include "core/model/hashes/hash.h"
 #include "core/model/lists/list.h"
 #include "core/model/number.h"
 #include "core/model/reply_budget.h"
 #include "core/model/scattered.h"
 #include "core/model/sorted_sets/score.h"
 #include "core/model/sorted_sets/sorted_set.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -122,12 +124,12 @@ class Patterns {
       return std::nullopt;
     }
     if (arrow != std::string_view::npos) {
-      const Collection hash(keys_, key, KeyType::kHash);
+      const Hash hash(keys_, key);
       return hash.wrong_type() ? std::nullopt : hash.Get(pattern.substr(arrow + 2));
     }
     const KeyEntry* const entry = keys_.Find(key);
     if (entry == nullptr || entry->type != KeyType::kString) return std::nullopt;
-    return entry->value;
+    return ReadString(keys_.elements(), *entry);
   }
 
   Keyspace& keys_;

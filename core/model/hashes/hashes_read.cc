@@ -2,6 +2,8 @@
 // of their bytes.
 #include <algorithm>
 #include <cstdint>
+#include <cstdlib>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,12 +11,14 @@
 #include <vector>
 
 #include "core/base/imports.h"
-#include "core/model/collection.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
+#include "core/model/hashes/hash.h"
+#include "core/model/hashes/hash_scan.h"
 #include "core/model/limits.h"
 #include "core/model/number.h"
 #include "core/model/reply_budget.h"
+#include "core/model/scattered.h"
 #include "core/model/seed.h"
 
 namespace paxosstore::model {
@@ -25,7 +29,7 @@ Reply BulkOrNull(std::optional<std::string> value) {
 }
 
 Reply OneField(const Command& command, Keyspace& keys, Reply (*tell)(std::optional<std::string>)) {
-  const Collection hash(keys, command.args[0], KeyType::kHash);
+  const Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   return tell(hash.Get(command.args[1]));
 }
@@ -35,15 +39,20 @@ struct Parts {
 };
 
 Reply AllFields(const Command& command, Keyspace& keys, Parts parts) {
-  const Collection hash(keys, command.args[0], KeyType::kHash);
+  const Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   std::vector<Reply> items;
   items.reserve(hash.size() * (parts.fields && parts.values ? 2 : 1));
+  // The fields are sorted as they are read, because a long read can pause only in the scan.
+  FieldMap fields;
   hash.ScanAll([&](std::string_view field, std::string_view value) {
-    if (parts.fields) items.push_back(Reply::Bulk(std::string(field)));
-    if (parts.values) items.push_back(Reply::Bulk(std::string(value)));
+    fields.emplace(std::string(field), std::string(parts.values ? value : ""));
     return true;
   });
+  for (auto& [field, value] : fields) {
+    if (parts.fields) items.push_back(Reply::Bulk(field));
+    if (parts.values) items.push_back(Reply::Bulk(std::move(value)));
+  }
   const bool is_map = parts.fields && parts.values;
   return is_map ? Reply::Map(std::move(items)) : Reply::Array(std::move(items));
 }
@@ -61,7 +70,7 @@ Reply EvaluateHstrlen(const Command& command, Keyspace& keys) {
 }
 
 Reply EvaluateHmget(const Command& command, Keyspace& keys) {
-  const Collection hash(keys, command.args[0], KeyType::kHash);
+  const Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   std::vector<Reply> items;
   ReplyBudget budget;
@@ -73,7 +82,7 @@ Reply EvaluateHmget(const Command& command, Keyspace& keys) {
 }
 
 // Returns the fields at the ascending `ranks`. With `values`, each field is followed by its value.
-std::vector<Reply> FieldsAt(const Collection& hash, const std::vector<uint64_t>& ranks, bool values,
+std::vector<Reply> FieldsAt(const Hash& hash, const std::vector<uint64_t>& ranks, bool values,
                             ReplyBudget& budget) {
   std::vector<Reply> items;
   auto next = ranks.begin();
@@ -109,6 +118,21 @@ std::vector<uint64_t> DrawRanks(uint64_t size, int64_t count, uint64_t seed) {
   return ranks;
 }
 
+// Like FieldsAt for DrawRanks, but seeks to random places. REQUIRES: the hash is_scattered().
+std::vector<Reply> PickFields(const Scattered& hash, int64_t count, uint64_t seed, bool values,
+                              ReplyBudget& budget) {
+  std::vector<Reply> items;
+  for (std::string& field : count < 0
+                                ? hash.PickWithRepeats(static_cast<uint64_t>(-count), seed, budget)
+                                : hash.Pick(static_cast<uint64_t>(count), seed)) {
+    items.push_back(Reply::Bulk(std::move(field)));
+    if (!values) continue;
+    items.push_back(Reply::Bulk(hash.Get(items.back().text).value_or("")));
+    if (!budget.Take(items.back())) break;
+  }
+  return items;
+}
+
 Reply EvaluateHrandfield(const Command& command, Keyspace& keys) {
   const auto [args, seed] = SplitSeed(command);
   const bool values = args.size() == 3 && EqualsIgnoreCase(args[2], "withvalues");
@@ -116,11 +140,15 @@ Reply EvaluateHrandfield(const Command& command, Keyspace& keys) {
   if (!count.has_value()) return NotAnIntegerError();
   if (args.size() > 3 || (args.size() == 3 && !values)) return SyntaxError();
   if (*count < -kRepeatsMax) return OutOfRangeError();
-  const Collection hash(keys, args[0], KeyType::kHash);
+  const Hash hash(keys, args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   if (hash.size() == 0) return args.size() > 1 ? Reply::Array({}) : Reply::Null();
   ReplyBudget budget;
-  std::vector<Reply> items = FieldsAt(hash, DrawRanks(hash.size(), *count, seed), values, budget);
+  hash.AskForConversion();
+  const bool seeks = hash.is_scattered() && std::cmp_less_equal(std::abs(*count), hash.size() / 4);
+  std::vector<Reply> items =
+      seeks ? PickFields(Scattered(keys, args[0], KeyType::kHash), *count, seed, values, budget)
+            : FieldsAt(hash, DrawRanks(hash.size(), *count, seed), values, budget);
   if (budget.exceeded()) return ReplyBudget::Error();
   if (args.size() == 1) return items.empty() ? Reply::Null() : std::move(items[0]);
   return values ? Reply::Pairs(std::move(items)) : Reply::Array(std::move(items));
@@ -128,26 +156,44 @@ Reply EvaluateHrandfield(const Command& command, Keyspace& keys) {
 
 // Evaluates the internal command FieldsFrom (command.h), which lists a hash's fields for HSCAN.
 Reply EvaluateFieldsFrom(const Command& command, Keyspace& keys) {
-  const Collection hash(keys, command.args[0], KeyType::kHash);
+  const Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   const int64_t most = ParseInt64(command.args[2]).value_or(1);
   // Older versions ask for fewer fields and take a short reply for the end of the hash, so the byte
   // limit does not apply to them.
   const size_t bytes_max = std::cmp_equal(most, kFieldsOfPiece.value()) ? kBytesOfPiece : SIZE_MAX;
+  FieldMap first;
   size_t bytes = 0;
+  const auto is_full = [&](size_t fields, size_t with_bytes) {
+    return fields > 0 && (std::cmp_greater_equal(fields, most) || with_bytes >= bytes_max);
+  };
+  const auto keep = [&](std::string_view field, std::string_view value) {
+    first.emplace(std::string(field), std::string(value));
+    bytes += field.size() + value.size();
+    return !is_full(first.size(), bytes);
+  };
+  hash.ScanNamed(command.args[1], keep);
+  // The hash has scattered fields only if the sender has not learnt of the new data format yet.
+  hash.ScanScattered(0, [&](std::string_view field, std::string_view value) {
+    if (field < command.args[1] || keep(field, value)) return true;
+    while (true) {
+      const auto last = std::prev(first.end());
+      const size_t rest = bytes - last->first.size() - last->second.size();
+      if (!is_full(first.size() - 1, rest)) return true;
+      bytes = rest;
+      first.erase(last);
+    }
+  });
   std::vector<Reply> items;
-  hash.Scan({.from = command.args[1], .to = {}},
-            [&](std::string_view field, std::string_view value) {
-              items.push_back(Reply::Bulk(std::string(field)));
-              items.push_back(Reply::Bulk(std::string(value)));
-              bytes += field.size() + value.size();
-              return std::ssize(items) < 2 * most && bytes < bytes_max;
-            });
+  for (auto& [field, value] : first) {
+    items.push_back(Reply::Bulk(field));
+    items.push_back(Reply::Bulk(std::move(value)));
+  }
   return Reply::Array(std::move(items));
 }
 
 Reply EvaluateHlen(const Command& command, Keyspace& keys) {
-  const Collection hash(keys, command.args[0], KeyType::kHash);
+  const Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   return Reply::Integer(static_cast<int64_t>(hash.size()));
 }
@@ -186,8 +232,7 @@ std::span<const CommandSpec> HashReads() {
        "Returns the values of several fields", EvaluateHmget},
       {"hrandfield", -2, kRead | kFlagRandom, 1, 1, 1, CommandGroup::kHash, "6.2.0",
        "Returns fields at random", EvaluateHrandfield, 0,
-       "The cost is proportional to the size of the hash; a final SEED n makes the choice "
-       "repeatable; at most 1,000,000 repeats"},
+       "A final SEED n makes the choice repeatable; at most 1,000,000 repeats"},
       {"hstrlen", 3, kReadFast, 1, 1, 1, CommandGroup::kHash, "3.2.0",
        "Returns the length of a field's value", EvaluateHstrlen},
       {"hvals", 2, kRead, 1, 1, 1, CommandGroup::kHash, "2.0.0", "Returns the values of all fields",

@@ -7,10 +7,10 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/model/arguments.h"
-#include "core/model/collection.h"
 #include "core/model/command_table.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
+#include "core/model/hashes/hash.h"
 #include "core/model/number.h"
 
 namespace paxosstore::model {
@@ -19,7 +19,7 @@ namespace {
 // Sets the fields. Returns how many of them are new, or an error reply.
 Reply EvaluateHset(const Command& command, Keyspace& keys) {
   if (command.args.size() % 2 == 0) return WrongArityError(command.spec->name);
-  Collection hash(keys, command.args[0], KeyType::kHash);
+  Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   int64_t added = 0;
   for (size_t i = 1; i < command.args.size(); i += 2) {
@@ -34,7 +34,7 @@ Reply EvaluateHmset(const Command& command, Keyspace& keys) {
 }
 
 Reply EvaluateHsetnx(const Command& command, Keyspace& keys) {
-  Collection hash(keys, command.args[0], KeyType::kHash);
+  Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   const bool there = hash.Get(command.args[1]).has_value();
   if (there && PLANTED_BUG(kRefusedFieldIsSet)) hash.Put(command.args[1], command.args[2]);
@@ -47,7 +47,7 @@ Reply EvaluateHsetnx(const Command& command, Keyspace& keys) {
 }
 
 Reply EvaluateHdel(const Command& command, Keyspace& keys) {
-  Collection hash(keys, command.args[0], KeyType::kHash);
+  Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   int64_t removed = 0;
   for (size_t i = 1; i < command.args.size(); ++i) removed += hash.Delete(command.args[i]) ? 1 : 0;
@@ -57,7 +57,7 @@ Reply EvaluateHdel(const Command& command, Keyspace& keys) {
 Reply EvaluateHincrby(const Command& command, Keyspace& keys) {
   std::optional<int64_t> amount = ParseInt64(command.args[2]);
   if (!amount.has_value()) return NotAnIntegerError();
-  Collection hash(keys, command.args[0], KeyType::kHash);
+  Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   std::optional<int64_t> value = 0;
   const auto before = hash.Get(command.args[1]);
@@ -73,7 +73,7 @@ Reply EvaluateHincrbyfloat(const Command& command, Keyspace& keys) {
   std::optional<long double> amount = ParseLongDouble(command.args[2]);
   if (!amount.has_value()) return NotAFloatError();
   if (!std::isfinite(*amount)) return Reply::Error("ERR value is NaN or Infinity");
-  Collection hash(keys, command.args[0], KeyType::kHash);
+  Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
   std::optional<long double> value = 0.0L;
   const auto before = hash.Get(command.args[1]);
@@ -86,7 +86,19 @@ Reply EvaluateHincrbyfloat(const Command& command, Keyspace& keys) {
   return Reply::Bulk(std::move(text));
 }
 
+Reply EvaluateConvertHash(const Command& command, Keyspace& keys) {
+  Hash hash(keys, command.args[0]);
+  return Reply::Integer(!hash.wrong_type() && hash.ConvertSome() ? 1 : 0);
+}
+
 }  // namespace
+
+Command ConvertHash(std::string key) {
+  static constexpr CommandSpec kSpec = {
+      "(convert a hash)", 2, kGrow, 1, 1, 1, CommandGroup::kHash, "1.1.0", "Moves some fields",
+      EvaluateConvertHash};
+  return {&kSpec, {std::move(key)}};
+}
 
 std::span<const CommandSpec> HashWrites() {
   static constexpr CommandSpec kRows[] = {

@@ -5,10 +5,10 @@
 
 #include "core/base/imports.h"
 #include "core/base/threshold.h"
-#include "core/model/collection.h"
 #include "core/model/cursor.h"
 #include "core/model/errors.h"
 #include "core/model/glob.h"
+#include "core/model/hashes/hash_scan.h"
 #include "core/model/number.h"
 #include "core/model/script/lua_state.h"
 
@@ -107,21 +107,27 @@ Reply HashScanInScript(ScriptRun& run, std::vector<std::string>& argv) {
   if (!MayUseKey(run, argv[1])) return ForeignKeyError();
   const std::optional<uint64_t> cursor = ParseScriptCursor(argv[2]);
   if (!cursor.has_value()) return CursorError();
-  const Collection hash(run.keys, argv[1], KeyType::kHash);
+  const Hash hash(run.keys, argv[1]);
   if (hash.wrong_type()) return WrongTypeError();
   std::optional<Reply> error;
   const CursorOptions options = ParseCursorOptions(argv, 3, error);
   if (error.has_value()) return *std::move(error);
-  std::vector<std::string> fields;
-  hash.ScanAll([&](std::string_view field, std::string_view value) {
-    if (options.Wants(field)) fields.emplace_back(field);
-    return ChargeScan(run, field.size() + value.size());
-  });
-  const uint64_t next = KeepPage(fields, *cursor, options.count);
+  // Pages are large if each call reads the whole hash. Also, scripts may rely on getting a small
+  // hash in one page, as they do from Redis.
+  constexpr auto kLargePage = THRESHOLD(kScriptScanNames, uint64_t{4096});
+  const bool keeps_count = hash.is_scattered() && hash.size() > kLargePage.value() / 8;
+  const uint64_t count = keeps_count ? options.count : std::max(options.count, kLargePage.value());
+  // A cursor is a place followed by a one bit.
+  HashPage page = ReadHashPage(hash, {kScriptCursorBits - 1, *cursor / 2, count},
+                               [&](std::string_view field, std::string_view value) {
+                                 return ChargeScan(run, field.size() + value.size());
+                               });
+  const uint64_t next = page.next.has_value() ? 2 * *page.next + 1 : 0;
   std::vector<Reply> items;
-  for (const std::string& field : fields) {
+  for (auto& [field, value] : page.fields) {
+    if (!options.Wants(field)) continue;
     items.push_back(Reply::Bulk(field));
-    items.push_back(Reply::Bulk(hash.Get(field).value_or("")));
+    items.push_back(Reply::Bulk(std::move(value)));
   }
   return CursorReply(next, std::move(items));
 }

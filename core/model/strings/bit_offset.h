@@ -1,14 +1,16 @@
-// Parses and checks the offset of a bit in a string, as given to SETBIT and BITFIELD.
+// Parses, checks and locates the offset of a bit in a string, as given to SETBIT and BITFIELD.
 #ifndef PAXOSSTORE_CORE_MODEL_STRINGS_BIT_OFFSET_H_
 #define PAXOSSTORE_CORE_MODEL_STRINGS_BIT_OFFSET_H_
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "core/model/limits.h"
 #include "core/model/number.h"
 #include "core/model/reply.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 
@@ -26,6 +28,16 @@ inline Reply BitOffsetError() {
 // Returns whether `bits` bits at `offset` fit within the maximum size of a string.
 inline bool FitsString(uint64_t offset, uint64_t bits) {
   return (offset + bits + 7) / 8 <= kValueBytesMax;
+}
+
+// Returns the bytes of `string` that hold the `bits` bits at `offset`, padded with zeros. A null
+// `string` counts as empty.
+inline std::string BytesOfBits(ElementOverlay& elements, const KeyEntry* string, uint64_t offset,
+                               uint64_t bits) {
+  const uint64_t count = (offset % 8 + bits + 7) / 8;
+  std::string bytes = string == nullptr ? "" : ReadString(elements, *string, offset / 8, count);
+  bytes.resize(count, '\0');
+  return bytes;
 }
 
 }  // namespace paxosstore::model

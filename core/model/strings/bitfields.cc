@@ -12,6 +12,7 @@
 #include "core/model/errors.h"
 #include "core/model/number.h"
 #include "core/model/strings/bit_offset.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -104,11 +105,12 @@ int64_t Wrapped(uint64_t raw, const FieldType& type) {
                         : static_cast<int64_t>(raw << unused >> unused);
 }
 
+// ReadField and WriteField get only the bytes that hold the field.
 int64_t ReadField(std::string_view bytes, const FieldStep& step) {
   uint64_t raw = 0;
-  for (uint64_t bit = step.offset; bit < step.offset + static_cast<uint64_t>(step.type.bits);
-       ++bit) {
-    const uint8_t byte = bit / 8 < bytes.size() ? static_cast<uint8_t>(bytes[bit / 8]) : 0;
+  for (int i = 0; i < step.type.bits; ++i) {
+    const uint64_t bit = step.offset % 8 + static_cast<uint64_t>(i);
+    const auto byte = static_cast<uint8_t>(bytes[bit / 8]);
     raw = raw << 1 | (byte >> (7 - bit % 8) & 1);
   }
   return Wrapped(raw, step.type);
@@ -116,7 +118,7 @@ int64_t ReadField(std::string_view bytes, const FieldStep& step) {
 
 void WriteField(std::string& bytes, const FieldStep& step, int64_t value) {
   for (int i = 0; i < step.type.bits; ++i) {
-    const uint64_t bit = step.offset + static_cast<uint64_t>(step.type.bits - 1 - i);
+    const uint64_t bit = step.offset % 8 + static_cast<uint64_t>(step.type.bits - 1 - i);
     const int mask = 1 << (7 - bit % 8);
     char& byte = bytes[bit / 8];
     byte = static_cast<char>((value >> i & 1) != 0 ? byte | mask : byte & ~mask);
@@ -144,27 +146,24 @@ Reply RunFields(const Command& command, Keyspace& keys, bool read_only) {
   if (std::optional<Reply> error = ParseSteps(command, read_only, steps)) return *std::move(error);
   const std::string& key = command.args[0];
   if (HoldsOther(keys.Find(key), KeyType::kString)) return WrongTypeError();
-  uint64_t bytes = 0;  // the string length that the writes need
   for (const FieldStep& step : steps) {
     if (step.kind == FieldStep::Kind::kGet) continue;
     const auto bits = static_cast<uint64_t>(step.type.bits);
     if (!FitsString(step.offset, bits)) return TooLongError();
-    bytes = std::max(bytes, (step.offset + bits + 7) / 8);
   }
-  std::string* const value = bytes > 0 ? &keys.Put(key).value : nullptr;
-  if (value != nullptr) value->resize(std::max<size_t>(value->size(), bytes), '\0');
-  const KeyEntry* entry = keys.Find(key);
-  const std::string none;
-  const std::string& seen = entry == nullptr ? none : entry->value;
   std::vector<Reply> replies;
   for (const FieldStep& step : steps) {
-    const int64_t before = ReadField(seen, step);
+    std::string bytes = BytesOfBits(keys.elements(), keys.Find(key), step.offset,
+                                    static_cast<uint64_t>(step.type.bits));
+    const int64_t before = ReadField(bytes, step);
     if (step.kind == FieldStep::Kind::kGet) {
       replies.push_back(Reply::Integer(before));
       continue;
     }
     const std::optional<int64_t> after = NewValue(step, before);
-    if (after.has_value()) WriteField(*value, step, *after);
+    if (after.has_value()) WriteField(bytes, step, *after);
+    // As in Redis, a step that overflows still extends the string.
+    WriteString(keys, key, step.offset / 8, bytes);
     const int64_t told = step.kind == FieldStep::Kind::kSet ? before : after.value_or(0);
     replies.push_back(after.has_value() ? Reply::Integer(told) : Reply::Null());
   }

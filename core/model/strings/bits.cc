@@ -13,6 +13,7 @@
 #include "core/model/errors.h"
 #include "core/model/number.h"
 #include "core/model/strings/bit_offset.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -26,7 +27,7 @@ Reply EvaluateGetbit(const Command& command, Keyspace& keys) {
   if (!bit.has_value()) return BitOffsetError();
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-  return Reply::Integer(entry != nullptr && BitAt(entry->value, *bit) ? 1 : 0);
+  return Reply::Integer(BitAt(BytesOfBits(keys.elements(), entry, *bit, 1), *bit % 8) ? 1 : 0);
 }
 
 Reply EvaluateSetbit(const Command& command, Keyspace& keys) {
@@ -34,14 +35,14 @@ Reply EvaluateSetbit(const Command& command, Keyspace& keys) {
   if (!bit.has_value()) return BitOffsetError();
   const std::string& on = command.args[2];
   if (on != "0" && on != "1") return Reply::Error("ERR bit is not an integer or out of range");
-  if (HoldsOther(keys.Find(command.args[0]), KeyType::kString)) return WrongTypeError();
+  const KeyEntry* entry = keys.Find(command.args[0]);
+  if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
   if (!FitsString(*bit, 1)) return TooLongError();
-  std::string& value = keys.Put(command.args[0]).value;
-  value.resize(std::max<size_t>(value.size(), *bit / 8 + 1), '\0');
-  const bool before = BitAt(value, *bit);
+  std::string byte = BytesOfBits(keys.elements(), entry, *bit, 1);
+  const bool before = BitAt(byte, *bit % 8);
   const int mask = 1 << (7 - *bit % 8);
-  char& byte = value[*bit / 8];
-  byte = static_cast<char>(on == "1" ? byte | mask : byte & ~mask);
+  byte[0] = static_cast<char>(on == "1" ? byte[0] | mask : byte[0] & ~mask);
+  WriteString(keys, command.args[0], *bit / 8, byte);
   return Reply::Integer(before ? 1 : 0);
 }
 
@@ -74,26 +75,39 @@ std::variant<BitRange, Reply> ParseRange(const Command& command, size_t from, si
   return in_bits ? BitRange{*first, *last} : BitRange{*first * 8, *last * 8 + 7};
 }
 
+// Visits the bytes that hold `range` until `visit` returns false. `visit` gets the offset of a
+// byte's first bit, the byte, and the mask of its bits that lie in the range.
+void ForEachByte(Keyspace& keys, const KeyEntry& string, BitRange range, auto visit) {
+  constexpr int64_t kBlock = 64 << 10;
+  for (int64_t bit = range.first / 8 * 8; bit <= range.last;) {
+    const auto count = static_cast<uint64_t>(std::min((range.last - bit) / 8 + 1, kBlock));
+    for (const char byte :
+         ReadString(keys.elements(), string, static_cast<uint64_t>(bit / 8), count)) {
+      int mask = 0xff;
+      if (bit < range.first) mask >>= range.first - bit;
+      if (bit + 7 > range.last) mask &= 0xff << (bit + 7 - range.last);
+      if (!visit(bit, byte, mask)) return;
+      bit += 8;
+    }
+  }
+}
+
 Reply EvaluateBitcount(const Command& command, Keyspace& keys) {
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (entry == nullptr) return Reply::Integer(0);
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-  const std::string& value = entry->value;
-  const auto range = ParseRange(command, 1, value.size(), nullptr);
+  const auto range = ParseRange(command, 1, LengthOf(*entry), nullptr);
   if (const auto* error = std::get_if<Reply>(&range)) return *error;
   // Two negative indexes in the wrong order select nothing, even if both are clamped to the first
   // byte.
   const bool both =
       command.args.size() > 2 && command.args[1][0] == '-' && command.args[2][0] == '-';
   if (both && *ParseInt64(command.args[1]) > *ParseInt64(command.args[2])) return Reply::Integer(0);
-  auto [bit, last] = std::get<BitRange>(range);
   int64_t count = 0;
-  while (bit <= last) {
-    const bool whole = bit % 8 == 0 && bit + 7 <= last;
-    count += whole ? std::popcount(static_cast<uint8_t>(value[static_cast<size_t>(bit / 8)]))
-                   : BitAt(value, static_cast<uint64_t>(bit));
-    bit += whole ? 8 : 1;
-  }
+  ForEachByte(keys, *entry, std::get<BitRange>(range), [&](int64_t, char byte, int mask) {
+    count += std::popcount(static_cast<uint8_t>(byte & mask));
+    return true;
+  });
   return Reply::Integer(count);
 }
 
@@ -106,22 +120,19 @@ Reply EvaluateBitpos(const Command& command, Keyspace& keys) {
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (entry == nullptr) return Reply::Integer(*wanted == 1 ? -1 : 0);
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-  const std::string& value = entry->value;
   bool open = true;
-  const auto range = ParseRange(command, 2, value.size(), &open);
+  const auto range = ParseRange(command, 2, LengthOf(*entry), &open);
   if (const auto* error = std::get_if<Reply>(&range)) return *error;
-  auto [bit, last] = std::get<BitRange>(range);
-  const char without = *wanted == 1 ? '\0' : '\xff';
-  while (bit <= last) {
-    const bool skip = bit % 8 == 0 && value[static_cast<size_t>(bit / 8)] == without;
-    if (!skip && BitAt(value, static_cast<uint64_t>(bit)) == (*wanted == 1)) {
-      return Reply::Integer(bit);
-    }
-    bit += skip ? 8 : 1;
-  }
+  int64_t found = -1;
+  ForEachByte(keys, *entry, std::get<BitRange>(range), [&](int64_t bit, char byte, int mask) {
+    const auto hits = static_cast<uint8_t>((*wanted == 1 ? byte : ~byte) & mask);
+    if (hits != 0) found = bit + std::countl_zero(hits);
+    return hits == 0;
+  });
+  if (found >= 0) return Reply::Integer(found);
   // If the client gave no end, the string counts as padded with zeros.
-  const bool beyond = *wanted == 0 && open && last >= 0;
-  return Reply::Integer(beyond ? static_cast<int64_t>(value.size()) * 8 : -1);
+  const bool beyond = *wanted == 0 && open && std::get<BitRange>(range).last >= 0;
+  return Reply::Integer(beyond ? static_cast<int64_t>(LengthOf(*entry)) * 8 : -1);
 }
 
 Reply EvaluateBitop(const Command& command, Keyspace& keys) {
@@ -136,9 +147,9 @@ Reply EvaluateBitop(const Command& command, Keyspace& keys) {
   for (size_t i = 2; i < args.size(); ++i) {
     const KeyEntry* entry = keys.Find(args[i]);
     if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-    const std::string_view value = entry == nullptr ? std::string_view() : entry->value;
+    std::string value = entry == nullptr ? "" : ReadString(keys.elements(), *entry);
     if (i == 2) {
-      result = value;
+      result = std::move(value);
       continue;
     }
     result.resize(std::max(result.size(), value.size()), '\0');

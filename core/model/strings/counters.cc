@@ -8,6 +8,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -15,7 +16,8 @@ namespace {
 Reply Add(Keyspace& keys, const std::string& key, int64_t amount) {
   const KeyEntry* before = keys.Find(key);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  const std::optional<int64_t> value = before == nullptr ? 0 : ParseInt64(before->value);
+  const std::optional<int64_t> value =
+      before == nullptr ? 0 : ParseInt64(ReadString(keys.elements(), *before));
   if (!value.has_value()) return NotAnIntegerError();
   int64_t sum = 0;
   if (__builtin_add_overflow(*value, amount, &sum)) return OverflowError();
@@ -48,7 +50,7 @@ Reply EvaluateIncrbyfloat(const Command& command, Keyspace& keys) {
   const KeyEntry* before = keys.Find(command.args[0]);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
   std::optional<long double> value = 0.0L;
-  if (before != nullptr) value = ParseLongDouble(before->value);
+  if (before != nullptr) value = ParseLongDouble(ReadString(keys.elements(), *before));
   std::optional<long double> amount = ParseLongDouble(command.args[1]);
   if (!value.has_value() || !amount.has_value()) return NotAFloatError();
   long double sum = *value + *amount;

@@ -11,6 +11,7 @@
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/number.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -103,7 +104,7 @@ Reply EvaluateLcs(const Command& command, Keyspace& keys) {
     if (HoldsOther(entry, KeyType::kString)) {
       return Reply::Error("ERR The specified keys must contain string values");
     }
-    if (entry != nullptr) values[i] = entry->value;
+    if (entry != nullptr) values[i] = ReadString(keys.elements(), *entry);
   }
   LcsOptions options;
   if (std::optional<Reply> error = Parse(command, options)) return *std::move(error);

@@ -6,6 +6,7 @@
 #include "core/model/errors.h"
 #include "core/model/number.h"
 #include "core/model/reply_budget.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 Reply EvaluateGet(const Command& command, Keyspace& keys) {
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-  return entry == nullptr ? Reply::Null() : Reply::Bulk(entry->value);
+  return entry == nullptr ? Reply::Null() : Reply::Bulk(ReadString(keys.elements(), *entry));
 }
 
 // A key of another type counts as absent.
@@ -24,7 +25,7 @@ Reply EvaluateMget(const Command& command, Keyspace& keys) {
   for (const std::string& key : command.args) {
     const KeyEntry* entry = keys.Find(key);
     const bool is_string = entry != nullptr && entry->type == KeyType::kString;
-    items.push_back(is_string ? Reply::Bulk(entry->value) : Reply::Null());
+    items.push_back(is_string ? Reply::Bulk(ReadString(keys.elements(), *entry)) : Reply::Null());
     if (!budget.Take(items.back())) return ReplyBudget::Error();
   }
   return Reply::Array(std::move(items));
@@ -33,7 +34,7 @@ Reply EvaluateMget(const Command& command, Keyspace& keys) {
 Reply EvaluateStrlen(const Command& command, Keyspace& keys) {
   const KeyEntry* entry = keys.Find(command.args[0]);
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
-  return Reply::Integer(entry == nullptr ? 0 : static_cast<int64_t>(entry->value.size()));
+  return Reply::Integer(entry == nullptr ? 0 : static_cast<int64_t>(LengthOf(*entry)));
 }
 
 // Also evaluates SUBSTR. Both ends are inclusive; negative ones count from the string's end.
@@ -48,13 +49,13 @@ Reply EvaluateGetrange(const Command& command, Keyspace& keys) {
   // Two negative indexes in the wrong order select nothing, even if both would be clamped to 0
   // below.
   if (*start < 0 && *end < 0 && *start > *end) return Reply::Bulk("");
-  int64_t size = static_cast<int64_t>(entry->value.size());
+  int64_t size = static_cast<int64_t>(LengthOf(*entry));
   int64_t from = std::max<int64_t>(*start < 0 ? *start + size : *start, 0);
   int64_t to = std::max<int64_t>(*end < 0 ? *end + size : *end, 0);
   to = std::min(to, size - 1);
   if (from > to) return Reply::Bulk("");
-  return Reply::Bulk(
-      entry->value.substr(static_cast<size_t>(from), static_cast<size_t>(to - from + 1)));
+  return Reply::Bulk(ReadString(keys.elements(), *entry, static_cast<size_t>(from),
+                                static_cast<size_t>(to - from + 1)));
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // SET and its variants, APPEND, SETRANGE.
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <variant>
@@ -13,6 +14,7 @@
 #include "core/model/limits.h"
 #include "core/model/number.h"
 #include "core/model/options.h"
+#include "core/model/strings/string_value.h"
 
 namespace paxosstore::model {
 namespace {
@@ -44,8 +46,8 @@ void Write(Keyspace& keys, const std::string& key, const std::string& value,
               key, entry.expires_at_ms, keys.now_ms());
 }
 
-Reply ValueOrNull(const KeyEntry* entry) {
-  return entry == nullptr ? Reply::Null() : Reply::Bulk(entry->value);
+Reply ValueOrNull(Keyspace& keys, const KeyEntry* entry) {
+  return entry == nullptr ? Reply::Null() : Reply::Bulk(ReadString(keys.elements(), *entry));
 }
 
 Reply SetWithTtl(const Command& command, Keyspace& keys, TimeUnit unit) {
@@ -69,12 +71,14 @@ Reply SetWithTtl(const Command& command, Keyspace& keys, TimeUnit unit) {
   const KeyEntry* before = keys.Find(key);
   const bool compares = options->if_equal.has_value() || options->if_different.has_value();
   if ((options->get || compares) && HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  Reply reply = options->get ? ValueOrNull(before) : Reply::Ok();
+  Reply reply = options->get ? ValueOrNull(keys, before) : Reply::Ok();
+  const auto holds = [&](std::string_view value) {
+    return before != nullptr && StringEquals(keys.elements(), *before, value);
+  };
   const bool refused = (options->if_absent && before != nullptr) ||
                        (options->if_present && before == nullptr) ||
-                       (options->if_equal.has_value() &&
-                        (before == nullptr || before->value != options->if_equal)) ||
-                       (before != nullptr && before->value == options->if_different);
+                       (options->if_equal.has_value() && !holds(*options->if_equal)) ||
+                       (options->if_different.has_value() && holds(*options->if_different));
   if (refused) return options->get ? std::move(reply) : Reply::Null();
   // A key is deleted only when its expiry time has passed by more than the possible clock error.
   // KEEPTTL may therefore keep a time in the past, and that must not delete the key.
@@ -111,7 +115,7 @@ Reply EvaluateMsetnx(const Command& command, Keyspace& keys) {
 Reply EvaluateGetset(const Command& command, Keyspace& keys) {
   const KeyEntry* before = keys.Find(command.args[0]);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  Reply reply = ValueOrNull(before);
+  Reply reply = ValueOrNull(keys, before);
   Write(keys, command.args[0], command.args[1], 0);
   return reply;
 }
@@ -119,7 +123,7 @@ Reply EvaluateGetset(const Command& command, Keyspace& keys) {
 Reply EvaluateGetdel(const Command& command, Keyspace& keys) {
   const KeyEntry* before = keys.Find(command.args[0]);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  Reply reply = ValueOrNull(before);
+  Reply reply = ValueOrNull(keys, before);
   keys.Erase(command.args[0]);
   return reply;
 }
@@ -134,7 +138,7 @@ Reply EvaluateGetex(const Command& command, Keyspace& keys) {
   if (entry == nullptr) return Reply::Null();
   if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
 
-  Reply reply = Reply::Bulk(entry->value);
+  Reply reply = Reply::Bulk(ReadString(keys.elements(), *entry));
   if (options->unit.has_value()) {
     auto time = ExpireTime(command, options->time, *options->unit, keys);
     if (auto* error = std::get_if<Reply>(&time)) return std::move(*error);
@@ -153,10 +157,10 @@ Reply EvaluateAppend(const Command& command, Keyspace& keys) {
   const std::string& tail = command.args[1];
   const KeyEntry* before = keys.Find(command.args[0]);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  uint64_t size = (before == nullptr ? 0 : before->value.size()) + tail.size();
+  uint64_t size = (before == nullptr ? 0 : LengthOf(*before)) + tail.size();
   // A fresh key takes any value that a client could send, as with SET.
   if (before != nullptr && CROSSES(kStringBytes, size > kValueBytesMax)) return TooLongError();
-  keys.Put(command.args[0]).value += tail;
+  WriteString(keys, command.args[0], size - tail.size(), tail);
   return Reply::Integer(static_cast<int64_t>(size));
 }
 
@@ -168,14 +172,12 @@ Reply EvaluateSetrange(const Command& command, Keyspace& keys) {
 
   const KeyEntry* before = keys.Find(command.args[0]);
   if (HoldsOther(before, KeyType::kString)) return WrongTypeError();
-  size_t size = before == nullptr ? 0 : before->value.size();
+  size_t size = before == nullptr ? 0 : LengthOf(*before);
   if (bytes.empty()) return Reply::Integer(static_cast<int64_t>(size));
   uint64_t end = static_cast<uint64_t>(*offset) + bytes.size();
   if (CROSSES(kStringBytes, end > kValueBytesMax)) return TooLongError();
-  std::string& value = keys.Put(command.args[0]).value;
-  if (end > size) value.resize(end, '\0');
-  value.replace(static_cast<size_t>(*offset), bytes.size(), bytes);
-  return Reply::Integer(static_cast<int64_t>(value.size()));
+  WriteString(keys, command.args[0], static_cast<uint64_t>(*offset), bytes);
+  return Reply::Integer(static_cast<int64_t>(std::max(size, end)));
 }
 
 }  // namespace

@@ -100,6 +100,9 @@ bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, 
   CHECK(object.decoded.entry == object.log().chosen());
   SetNextEntry(object.decoded.state, object.log().pending_entry().value(),
                core_->seam.store->data_format());
+  // A string in chunks could outgrow a lowered size limit, and then not be restored from a backup.
+  object.decoded.state.next.keeps_strings_whole =
+      core_->options.object_bytes_max < model::kObjectBytesMax;
   const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
   const uint32_t bound = bounded ? core_->options.read_elements_max : 0;
   // The watched keys are compared without a bound, because a long read only runs the commands.
@@ -128,6 +131,8 @@ bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, 
     if (IsLookAt(command))
       changes |= RecordWatch(object.decoded.state, object.name, command.Key(0));
   }
+  if (std::optional<std::string>& hash = object.decoded.state.hash_to_convert; hash.has_value())
+    converter_->Convert(object.name, *std::exchange(hash, std::nullopt));
   object.decoded.changed |= changes;
   DECISION(object.name, "evaluates {} on entry {} to {} (changes the object: {})", op.request,
            object.log().chosen(), replies, changes);

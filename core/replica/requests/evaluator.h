@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/replica/objects/objects.h"
+#include "core/replica/requests/hash_converter.h"
 #include "core/replica/requests/request_queue.h"
 
 namespace paxosstore {
@@ -21,8 +22,8 @@ bool IsFromFuture(uint64_t token, uint64_t now, const RequestWindow& window);
 
 class Evaluator {
  public:
-  Evaluator(ShardCore* core, Objects* objects, RequestQueue* queue)
-      : core_(core), objects_(objects), queue_(queue) {}
+  Evaluator(ShardCore* core, Objects* objects, RequestQueue* queue, HashConverter* converter)
+      : core_(core), objects_(objects), queue_(queue), converter_(converter) {}
 
   // Decodes the object's newest chosen log entry into `object.decoded.state` (its keys) and
   // `object.decoded.window` (its recent request ids, for deduplication). Returns false, and fails
@@ -73,6 +74,7 @@ class Evaluator {
   ShardCore* core_;
   Objects* objects_;
   RequestQueue* queue_;
+  HashConverter* converter_;
 };
 
 }  // namespace paxosstore

@@ -73,6 +73,7 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
     : queue(core, &members->wall_clock),
       deadlines(core, &queue),
       expiry(core, members, objects, &queue),
+      converter(core, std::bind_front(&Requests::Queue, this)),
       listing(ListingOf(core, members)),
       waiting(
           {core->seam.executor, core->seam.random,
@@ -93,7 +94,7 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       members_(members),
       objects_(objects),
       recover_(std::move(recover)),
-      evaluator_(core, objects, &queue),
+      evaluator_(core, objects, &queue, &converter),
       delegation_(core, members, objects, &queue, &evaluator_),
       long_reads_(core, objects, &queue),
       reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_),

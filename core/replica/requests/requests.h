@@ -84,6 +84,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   RequestQueue queue;
   Deadlines deadlines;
   Expiry expiry;
+  HashConverter converter;
   ObjectListing listing;
   Waiting waiting;
   ChangeWatch changes;

@@ -57,12 +57,15 @@ class ElementOwners final : public Oracle {
   // The name of an element begins with the id of its collection. These two ids are reserved for the
   // keys and their expiry times (core/model/key_table.h).
   static constexpr uint64_t kOfKeys = 0, kOfExpiries = uint64_t{1} << 63;
+  // This is added to the id of a hash for the fields that are stored in the order of their places.
+  static constexpr uint64_t kOfScattered = uint64_t{1} << 62;
 
   struct Key {
     uint64_t collection = 0;
     int64_t expires_at_ms = 0;
     model::KeyType type = model::KeyType::kString;
     uint64_t elements = 0;
+    model::KeyLayout layout = model::KeyLayout::kPlain;
   };
   // Only the elements of kOfKeys have a value here.
   using Elements = std::map<std::string, Key>;
@@ -73,7 +76,7 @@ class ElementOwners final : public Oracle {
   };
 
   static Key KeyOf(const model::KeyEntry& entry) {
-    return {entry.collection, entry.expires_at_ms, entry.type, entry.elements};
+    return {entry.collection, entry.expires_at_ms, entry.type, entry.elements, entry.layout};
   }
 
   static void Apply(const ElementBatch& batch, Elements& elements) {
@@ -115,7 +118,8 @@ class ElementOwners final : public Oracle {
       return " names a wrong time for the first expiry";
     for (auto at = first_of(kOfKeys + 1), end = first_of(kOfExpiries); at != end;) {
       const uint64_t id = FromBigEndian(at->first);
-      if (owned.count(id) != 1) return " leaves elements that do not belong to exactly one key";
+      if (owned.count(id % kOfScattered) != 1)
+        return " leaves elements that do not belong to exactly one key";
       at = first_of(id + 1);
     }
     return nullptr;
@@ -123,7 +127,7 @@ class ElementOwners final : public Oracle {
 
   // Returns what is wrong with the elements of one collection, or null.
   static const char* FindWrongIn(const Key& key, const Elements& elements) {
-    if (key.type == model::KeyType::kString) return nullptr;
+    if (key.collection == 0) return nullptr;
     const std::string id = ToBigEndian(key.collection);
     const auto count = [&](const std::string& prefix) {
       uint64_t found = 0;
@@ -138,7 +142,12 @@ class ElementOwners final : public Oracle {
       if (count(id + 'm') != key.elements || count(id + 'p') != key.elements) return kMiscounts;
       return HasRankMarkers(id, elements) ? nullptr : " leaves a wrong rank index";
     }
-    if (count(id) == key.elements) return nullptr;
+    const uint64_t scattered = count(ToBigEndian(key.collection + kOfScattered));
+    const uint64_t others = count(id);
+    if (key.layout != model::KeyLayout::kConverting &&
+        (key.layout == model::KeyLayout::kScattered ? others : scattered) > 0)
+      return " leaves elements that do not fit the layout of their key";
+    if (scattered + others == key.elements) return nullptr;
     // A row ('r') of a table with an index has at most one index entry ('i').
     const bool has_index = key.type == model::KeyType::kTable && count(id + 'r') == key.elements;
     return has_index && count(id + 'i') <= key.elements ? nullptr : kMiscounts;

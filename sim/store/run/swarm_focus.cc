@@ -39,6 +39,7 @@ constexpr Focus kFocuses[] = {
     {4, DrawIdealRun},
     {2, DrawBusyQueuesRun, /*keeps_faults=*/true},
     {2, DrawLongReadsRun, /*keeps_faults=*/true},
+    {3, DrawLayoutsRun, /*keeps_faults=*/true},
     {2, DrawScriptsRun},
 };
 

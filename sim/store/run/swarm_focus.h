@@ -37,6 +37,7 @@ void DrawMissedWakeUpsRun(RandomStream& random, Scenario* scenario);
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawLongTransactionsRun(RandomStream& random, Scenario* scenario);
 void DrawBusyQueuesRun(RandomStream& random, Scenario* scenario);
+void DrawLayoutsRun(RandomStream& random, Scenario* scenario);
 void DrawLongReadsRun(RandomStream& random, Scenario* scenario);
 void DrawScriptsRun(RandomStream& random, Scenario* scenario);
 void DrawReadersRun(RandomStream& random, Scenario* scenario);

@@ -117,6 +117,24 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
   scenario->world.link.duplicate = {1, 4};
 }
 
+// Hashes are converted and strings are split into chunks, while clients use and watch them.
+void DrawLayoutsRun(RandomStream& random, Scenario* scenario) {
+  scenario->thresholds["ConvertedFields"] = 1;
+  scenario->thresholds["FirstChunkBits"] = 2;
+  WorkloadSpec& workload = scenario->workload;
+  workload = {.clients = 5,
+              .objects = 2,
+              .tagged_of_ten = 5,
+              .mix = {{"hset", 12}, {"append", 8}, {"hrandfield", 3}, {"get", 3}},
+              .think = Milliseconds(4 << random.Below(3))};
+  for (const char* form : {"hdel", "hget", "hgetall", "eval/scan", "set", "setrange", "getrange",
+                           "bitfield", "bitcount", "del", "copy", "rename", "dump", "pexpire"})
+    workload.mix.push_back({form, 1});
+  workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 5;
+  workload.sizes.elements = 24;
+  workload.use.transactions = {1, 4};
+}
+
 // Transactions watch keys that share a tag, while other clients keep undoing each other's writes.
 void DrawTransactionsRun(RandomStream& random, Scenario* scenario) {
   scenario->workload = {.clients = 8,

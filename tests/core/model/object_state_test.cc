@@ -83,7 +83,7 @@ RC_GTEST_PROP(ObjectStateProperty, AReusedStateKeepsNothingOfItsPast, (std::stri
 
 TEST(ObjectStateTest, ANewKeyOfAReusedStateGetsTheMemoryOfTheOldOne) {
   ObjectState state;
-  state.keys["old"] = {std::string(100, 'v'), 9, KeyType::kList, 1, 2};
+  state.keys["old"] = {std::string(100, 'v'), 9, KeyType::kList, KeyLayout::kPlain, 0, 1, 2};
   ASSERT_TRUE(DecodeObjectState("", &state));
   const KeyEntry& entry = state.keys.Add("new");
   EXPECT_EQ(entry, KeyEntry{});
@@ -131,7 +131,7 @@ TEST(ObjectStateTest, TheExampleOfTheFormatIsTrue) {
 
 TEST(ObjectStateTest, TheExampleWithAHashIsTrue) {
   ObjectState state{.stamp_ms = 5, .keys = {}, .last_collection = 3};
-  state.keys["h"] = {"", 0, KeyType::kHash, 2, 4};
+  state.keys["h"] = {"", 0, KeyType::kHash, KeyLayout::kPlain, 0, 2, 4};
   EXPECT_EQ(Encode(state), std::string("\x02\x05\x03\x01\x01h\x02\x02\x04", 9));
 }
 

@@ -73,7 +73,7 @@ size_t RequireListing(Auditor& audit, Words words, const AuditedNames& expected,
   return cursors.size();
 }
 
-// Each call of HSCAN reads the whole hash, so its pages must be as large as their limits allow.
+// The pages of HSCAN must be as large as their limits allow.
 void CheckPagesOfHashScan(Auditor& audit) {
   Words write = {"HSET", "resp:pages"};
   AuditedNames fields;
@@ -82,11 +82,12 @@ void CheckPagesOfHashScan(Auditor& audit) {
   const size_t count = size_t{1} << 2 * audit.random.Below(3);
   const size_t calls =
       RequireListing(audit, {"HSCAN", write[1], "0", "COUNT", StrCat(count)}, fields);
-  // A large hash takes 16 calls. A short field counts as 64 to 128 bytes of a page.
+  // During an upgrade, a large hash takes 16 calls. A short field counts as 64 to 128 bytes of a
+  // page.
   const size_t wanted = std::max(count, IS_LOWERED(kScanReadNames) ? fields.size() / 16 : 1);
   const size_t bytes = THRESHOLD(kScanPageBytes, SIZE_MAX);
   audit.Require(calls >= fields.size() / std::min(wanted, bytes / 64) &&
-                    calls <= fields.size() / std::min(wanted, bytes / 128) + 1,
+                    calls <= fields.size() / std::min(count, bytes / 128) + 1,
                 StrCat("HSCAN of 48 fields with COUNT ", count, " not to take ", calls, " calls"));
 }
 

@@ -201,6 +201,11 @@ void AuditRequestMemory(Auditor& audit) {
     Occurrence at;
     at.bound["times"] = {is_too_large ? "48" : "2"};
     Queries queries = audit.Draw("audit: memory", at);
+    // WATCH does not keep the value of a string that counts as large.
+    const auto watches_string = [](const Query& one) {
+      return one.words == Words{"WATCH", "{m}a"};
+    };
+    if (IS_LOWERED(kFirstChunkBits) && std::ranges::any_of(queries, watches_string)) continue;
     const std::string shown = Shown(queries.back());
     queries.insert(queries.begin(), {{"DEL", "{m}a", "{m}l"}});
     queries.push_back({{"DUMP", "{m}a"}});

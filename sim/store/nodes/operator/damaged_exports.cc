@@ -13,6 +13,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
 #include "core/base/crc32c.h"
+#include "core/base/threshold.h"
 #include "sim/store/nodes/operator/application.h"
 #include "sim/store/nodes/operator/data_folders.h"
 #include "sim/store/nodes/operator/procedure_steps.h"
@@ -216,7 +217,8 @@ class ExportTrial {
     const std::string name = absl::StrCat("{", key, "}", random_.Below(10), round);
     std::string value = absl::StrCat("<export:", object, ":", round, ">");
     elements_.push_back({object, name, value, round});
-    value.append(random_.Below(200), '.');
+    // The damage looks for the bytes of a value, so a string must not be split into chunks.
+    if (object != kTag || !IS_LOWERED(kFirstChunkBits)) value.append(random_.Below(200), '.');
     Element& oldest = *std::ranges::find_if(elements_, [&](const Element& one) {
       return one.object == object && one.removed == kRounds;
     });
