@@ -1,8 +1,10 @@
 """A PaxosStore cluster as a system under test. Its nodes have the default settings unless others are given."""
 
 import shutil
+import time
 
-from live.cluster import Cluster
+from live import resp
+from live.cluster import Cluster, ClusterError
 
 
 class Nodes(Cluster):
@@ -20,6 +22,15 @@ class Nodes(Cluster):
     def start(self):
         super().start(self.nodes[self._initial_members:])
         super().start(self.nodes[:self._initial_members])
+
+    def await_declarations(self):
+        """Waits until the setting single_objects is in effect at all nodes."""
+        deadline = time.monotonic() + 30
+        for port in self.ports():
+            while "single_objects_state:agreed" not in resp.ask(port, "INFO", "consensus"):
+                if time.monotonic() > deadline:
+                    raise ClusterError("the nodes do not agree on single_objects")
+                time.sleep(0.05)
 
     def restart(self, number):
         super().start([self.node(number)])
