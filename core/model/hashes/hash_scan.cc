@@ -90,8 +90,9 @@ HashPage ReadHashPage(const Hash& hash, PageQuery query, Hash::Visit on_read) {
   hash.AskForConversion();
   // Until the conversion ends, each page reads all unconverted fields. Large pages keep the cost of
   // a whole scan linear.
-  constexpr uint64_t kPages = 16, kLargeHash = 1024;
-  if (!hash.is_scattered() && hash.size() > kLargeHash)
+  constexpr uint64_t kPages = 16;
+  constexpr auto kReadByScanMax = THRESHOLD(kScanReadNames, uint64_t{1'000'000});
+  if (!hash.is_scattered() && hash.size() * hash.size() > kReadByScanMax)
     query.count = std::max(query.count, hash.size() / kPages);
   LowestPlaces lowest(query);
   hash.ScanScattered(query.from << (64 - query.place_bits),

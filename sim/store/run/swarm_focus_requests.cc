@@ -123,8 +123,8 @@ void DrawLayoutsRun(RandomStream& random, Scenario* scenario) {
   scenario->thresholds["FirstChunkBits"] = 2;
   WorkloadSpec& workload = scenario->workload;
   workload = {.clients = 5,
-              .objects = 2,
-              .tagged_of_ten = 5,
+              .objects = 4,
+              .tagged_of_ten = 1,
               .mix = {{"hset", 12}, {"append", 8}, {"hrandfield", 3}, {"get", 3}},
               .think = Milliseconds(4 << random.Below(3))};
   for (const char* form : {"hdel", "hget", "hgetall", "eval/scan", "set", "setrange", "getrange",
