@@ -25,11 +25,19 @@ ObjectState AnyState() {
     KeyEntry& made = state.keys[key] = {std::get<0>(entry), std::get<1>(entry)};
     made.type = *rc::gen::element(KeyType::kString, KeyType::kHash, KeyType::kTable, KeyType::kList,
                                   KeyType::kSet, KeyType::kSortedSet, KeyType::kStream);
-    if (made.type == KeyType::kString) continue;
+    if (made.type == KeyType::kString && *rc::gen::arbitrary<bool>()) continue;
     state.last_collection += *rc::gen::element<uint64_t>(1, 1, 7, 1000);
     made.collection = state.last_collection;
     made.elements = *rc::gen::element<uint64_t>(1, 2, 300);
     made.value.clear();
+    if (made.type == KeyType::kString) {
+      made.layout = KeyLayout::kChunked;
+      made.chunked_bytes = 10 << 20;
+      continue;
+    }
+    if (made.type == KeyType::kHash)
+      made.layout =
+          *rc::gen::element(KeyLayout::kPlain, KeyLayout::kScattered, KeyLayout::kConverting);
     if (made.type == KeyType::kHash || made.type == KeyType::kSet) continue;
     if (made.type == KeyType::kStream) {
       made.value = Encode(StreamHead{made.elements, {5, 1}, {4, 0}, made.elements + 2, 0});

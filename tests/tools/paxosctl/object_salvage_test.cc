@@ -6,6 +6,7 @@
 #include "absl/strings/str_split.h"
 #include "core/elements/double_buffered_engine.h"
 #include "core/model/key_table.h"
+#include "core/model/key_versions.h"
 #include "core/paxoslog/request_window.h"
 #include "net/admin/newest_objects.h"
 #include "net/system/real_system.h"
@@ -141,6 +142,18 @@ TEST_P(SalvageTest, EachTypeIsConsistentWithWhatAnImportHasLeft) {
   EXPECT_EQ(Do("PEXPIRETIME h"), "(integer) 5000");
   EXPECT_EQ(Do("LPOP l; LPOP l"), "\"c\"");
   EXPECT_EQ(Do("LPOP l"), "(nil)");
+}
+
+TEST_P(SalvageTest, AStringThatLacksAChunkIsDroppedAndReported) {
+  SetNextEntry(state_.head, 9, model::kDataFormatOfLayouts);
+  Do("SETRANGE a 50000 x; SETRANGE a 0 lost; SETRANGE b 50000 y; HSET h f v");
+  ElementBatch left = state_.elements.Batch();
+  std::erase_if(left.ops, [](const ElementOp& op) { return op.value == "lost"; });
+  Store(left, 0);
+  EXPECT_EQ(Salvage(), "a 0/2, 0 unnamed");
+  EXPECT_EQ(Do("EXISTS a"), "(integer) 0");
+  EXPECT_EQ(Do("GETRANGE b 50000 -1"), "\"y\"");
+  EXPECT_EQ(Do("HGET h f"), "\"v\"");
 }
 
 TEST_P(SalvageTest, AnOldCopyIsCombinedWithTheEntriesAfterAGap) {

@@ -64,6 +64,37 @@ TEST(Watching, ATransactionIsDoneOnlyIfTheKeysAreAsTheyWere) {
   EXPECT_FALSE(IsDoneAfter("{t}list", {"DEL {t}list", "RPUSH {t}list a b"}));
 }
 
+TEST(Watching, DoesNotSeeTheConversionOfAHash) {
+  ServingReplica replica;
+  replica.data_format = model::kDataFormatOfLayouts - 1;
+  std::string write = "HSET t";
+  for (int i = 0; i < 600; ++i) write += " " + std::to_string(i) + " v";
+  replica.AskAndExchange(write);
+  replica.data_format = storage::kDataFormat;
+  WatchingClient client(&replica, "t");
+  replica.AskAndExchange("HRANDFIELD t");
+  for (int i = 0; i < 20; ++i) {
+    replica.Run(Milliseconds(5));
+    replica.Exchange();
+  }
+  const ObjectLog& log = replica.objects.Get("t")->log();
+  EXPECT_EQ(log.chosen(), EntryId(4)) << "The conversion takes three steps.";
+  EXPECT_EQ(model::DecodeObjectState(log.chosen_value()->payload)->keys.at("t").layout,
+            model::KeyLayout::kScattered);
+  EXPECT_TRUE(client.Exec());
+}
+
+TEST(Watching, SeesAWriteToALargeStringButNotItsSplit) {
+  for (const std::string other : {"SETBIT t 1 0", "SET {t}second v"}) {
+    ServingReplica replica;
+    replica.AskAndExchange("SET t " + std::string(40'000, 'v'));
+    WatchingClient client(&replica, "t");
+    replica.Exchange();
+    replica.AskAndExchange(other);
+    EXPECT_EQ(client.Exec(), !other.starts_with("SETBIT"));
+  }
+}
+
 TEST(Watching, SeesAWriteThatWasUndoneAlsoDuringAnUpgrade) {
   for (const uint32_t format : {model::kDataFormatOfKeyVersions - 1, storage::kDataFormat}) {
     EXPECT_FALSE(IsDoneAfter("{t}text", {"SET {t}text w", "SET {t}text v"}, format));
