@@ -26,6 +26,7 @@ Duration QueueTime(const PeerHealth& health, const Group& group, const ShardOpti
 }
 
 Duration TimeoutForRoundTrip(Duration round_trip, const ShardOptions& options) {
+  if (PLANTED_BUG(kResendsIgnoreLoad)) return options.resend_after;
   return std::max(options.resend_after, std::min(round_trip * 2, options.request_timeout));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/decision.h"
+#include "core/base/planted_bug.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore {
@@ -13,6 +14,7 @@ constexpr auto kResendsPerPeriod = THRESHOLD(kResendingObjects, size_t{64});
 }  // namespace
 
 void ResendBudget::Resend(Object& object) {
+  if (PLANTED_BUG(kResendsIgnoreLoad)) return resend_(object);
   if (queue_.empty() && HasPeriodEnded(object.log().group())) BeginPeriod();
   if (queue_.empty() && spent_ < kResendsPerPeriod) {
     ++spent_;

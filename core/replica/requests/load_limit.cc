@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/decision.h"
+#include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
 
@@ -49,7 +50,7 @@ void LoadLimit::Adjust(Duration lateness) {
   const Duration delay = std::max(own, of_peers.value_or(Duration()));
   const Duration target = TargetDelay(core_->options);
   const uint64_t open = queue_->size();
-  if (delay > target) {
+  if (delay > target && !PLANTED_BUG(kResendsIgnoreLoad)) {
     const auto percent = static_cast<uint64_t>(target.ns * 100 / delay.ns);
     limit_ = std::max(kAlwaysAdmitted.value(), open * percent / 100);
     DECISION(kWholeNode, "limits its {} open requests to {}: events wait for {}", open, *limit_,
