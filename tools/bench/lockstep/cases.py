@@ -59,9 +59,14 @@ class Case:
     warm_up: int = WAVE
     operations: int = 3 * WAVE
     nodes: int = 3
+    serving: int = 1  # The clients are spread over this many nodes.
+    fault: object = None  # This method of the cluster is called before the warm-up.
     cached_keys: int = 10**9
     segment_size: str = "16MiB"
     measures_memory: bool = False
+
+    def survivors(self):
+        return self.nodes - (self.fault is SteppedCluster.kill_last)
 
     def settings(self):
         """Returns the nodes' settings, including those whose defaults depend on the machine. Anti-entropy is put off,
@@ -77,6 +82,9 @@ CASES = {
     "set-lone": Case(keys=WAVE, clients=1, pipeline=1, warm_up=20, operations=200),
     "set-long": Case(segment_size="2MiB", warm_up=33 * WAVE, operations=11 * WAVE),
     "set-six": Case(nodes=6),
+    "set-spread": Case(serving=3),
+    "set-dead": Case(choose=new_keys, fault=SteppedCluster.kill_last),
+    "set-slow": Case(choose=new_keys, fault=SteppedCluster.slow_down_last, warm_up=0, operations=6 * WAVE),
     "get": Case("GET"),
     "hset": Case("HSET", keys=2000, operations=2 * WAVE),
     "lpush": Case("LPUSH", keys=2000, operations=2 * WAVE),
@@ -90,9 +98,9 @@ NodeResult = collections.namedtuple("NodeResult", "costs counters resident_bytes
 
 
 class _Clients:
-    def __init__(self, cluster, draw):
+    def __init__(self, cluster, draw, serving):
         self._cluster, self._draw = cluster, draw
-        self._sockets = [cluster.connect(cluster.nodes[0]) for _ in range(CLIENTS)]
+        self._sockets = [cluster.connect(cluster.nodes[i % serving]) for i in range(CLIENTS)]
         self._observers = [cluster.connect(node) for node in cluster.nodes]
 
     def run(self, command, numbers, clients=CLIENTS, pipeline=PIPELINE):
@@ -108,7 +116,8 @@ class _Clients:
         self._cluster.idle(30 * MILLISECOND, steps=3)
 
     def counters(self):
-        texts = (self._cluster.exchange({observer: [("INFO",)]})[0].decode() for observer in self._observers)
+        observers = self._observers[:len(self._cluster.nodes)]
+        texts = (self._cluster.exchange({observer: [("INFO",)]})[0].decode() for observer in observers)
         return [collections.Counter({name: int(count) for name, count in re.findall(r"\n(\w+):(\d+)\r", text)}) for text in texts]
 
 
@@ -127,8 +136,10 @@ def measure(case, binary, preload, parent):
     numbers = case.choose(draw, written)
     with tempfile.TemporaryDirectory(dir=parent) as folder, SteppedCluster(folder) as cluster:
         cluster.start(case.nodes, case.settings(), [binary] if case.measures_memory else [*callgrind.COMMAND, binary], environment)
-        clients = _Clients(cluster, draw)
+        clients = _Clients(cluster, draw, case.serving)
         clients.run("SET" if case.command == "GET" else case.command, written)
+        if case.fault:
+            case.fault(cluster)
         clients.run(case.command, itertools.islice(numbers, case.warm_up), case.clients, case.pipeline)
         counters, resident = clients.counters(), [node.resident_bytes() for node in cluster.nodes]
         cluster.command(START_COUNTING)

@@ -16,6 +16,7 @@ RUN, WAKE_THREAD, START_COUNTING, DUMP_COUNTS = range(4)  # These are the kinds 
 MICROSECOND, MILLISECOND, SECOND = 10**3, 10**6, 10**9
 ROUND = 200 * MICROSECOND  # A write takes two rounds.
 ROUNDS_MAX = 5000
+SLOW_TURNS_EVERY = 5 * MILLISECOND
 HANG_SECONDS = 300
 # This pattern matches one reply that is not an array. The content of a bulk string must not contain a dollar sign.
 REPLY = re.compile(rb"(?:\$\d+\r\n[^$]*|\$-1|[-+:][^\r]*)\r\n")
@@ -36,6 +37,8 @@ def encode(words):
 class SteppedNode:
     def __init__(self, node, command, environment):
         self.node = node
+        self.pause = 0  # The node skips its turns for this long after each one that it takes.
+        self._next_turn = 0
         self._wake_ups = 0
         self._socket, theirs = socket.socketpair()
         self._socket.settimeout(HANG_SECONDS)
@@ -76,6 +79,9 @@ class SteppedNode:
 
     def take_turn(self, now):
         """Lets the node handle its input, and then finish the disk operations that it began in its previous turn."""
+        if now < self._next_turn:
+            return
+        self._next_turn = now + self.pause
         begun = self._wake_ups
         self.command(RUN, now)
         for _ in range(begun):
@@ -110,6 +116,12 @@ class SteppedCluster(contextlib.ExitStack):
             node.await_threads()
         # The nodes connect, bootstrap the cluster, agree on the data format and prepare their segments.
         self.idle(2 * SECOND, steps=40)
+
+    def kill_last(self):
+        self.nodes.pop().close()
+
+    def slow_down_last(self):
+        self.nodes[-1].pause = SLOW_TURNS_EVERY
 
     def command(self, kind):
         for node in self.nodes:
