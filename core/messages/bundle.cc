@@ -1,11 +1,29 @@
 #include "core/messages/bundle.h"
 
 namespace paxosstore {
+namespace {
+
+bool HasValidBallots(const Bundle& bundle) {
+  const Ballot earlier = bundle.earlier_vote;
+  if (!bundle.ballot.IsOrdinary()) return !bundle.prepares && earlier.IsNone();
+  return earlier.IsNone() || (earlier.IsUnanimous() && earlier.replica == bundle.ballot.replica);
+}
+
+}  // namespace
 
 void AppendReadItem(std::string_view object, EntryId chosen, std::string& items) {
   Encoder out(&items, object.size() + 2 * kVarintBytesMax);
   out.Bytes(object);
   out.Varint(chosen.value());
+}
+
+void AppendPrepareItem(std::string_view object, EntryId chosen, Ballot chosen_at,
+                       std::string& items) {
+  Encoder out(&items, object.size() + 4 * kVarintBytesMax);
+  out.Bytes(object);
+  out.Varint(chosen.value());
+  out.Varint(chosen_at.round);
+  out.Varint(chosen_at.replica.value());
 }
 
 void AppendAcceptItem(std::string_view object, EntryId chosen, Ballot chosen_at,
@@ -19,9 +37,9 @@ void AppendAcceptItem(std::string_view object, EntryId chosen, Ballot chosen_at,
 }
 
 bool ParseItems(const Bundle& bundle, std::vector<BundleItem>* items) {
-  if (bundle.items == nullptr || bundle.ballot.IsOrdinary()) return false;
+  if (bundle.items == nullptr || !HasValidBallots(bundle)) return false;
   Decoder in(*bundle.items);
-  const bool reads = bundle.reads();
+  const bool reads = bundle.reads(), has_values = !bundle.accepted().IsNone();
   size_t count = 0;
   for (; in.ok() && !in.rest().empty() && count < kBundleItemsMax; ++count) {
     // Old items are overwritten, which saves their initialization.
@@ -30,7 +48,7 @@ bool ParseItems(const Bundle& bundle, std::vector<BundleItem>* items) {
     item.chosen = EntryId(in.Varint());
     if (reads) continue;
     item.chosen_at = {in.Varint(), NodeId(in.Varint32())};
-    if (!ParseValue(in.Bytes(), &item.value) || !item.value.IsPlain()) return false;
+    if (has_values && (!ParseValue(in.Bytes(), &item.value) || !item.value.IsPlain())) return false;
     if (item.chosen == EntryId() && !item.chosen_at.IsNone()) return false;
   }
   items->resize(count);

@@ -1,4 +1,4 @@
-// Bundles carry the accept requests or the read queries for many objects in one message, and
+// Bundles carry the prepares, accept requests or read queries for many objects in one message, and
 // bitmaps answer them. Each item and each bit stands for one message of the general protocol, which
 // MessageOfItem or MessageOfBit (message.h) returns.
 #ifndef PAXOSSTORE_CORE_MESSAGES_BUNDLE_H_
@@ -22,31 +22,46 @@ inline constexpr size_t kBundleItemsMax = 64;
 // A set of the items of a bundle. Bit i, counted from the lowest, stands for item i.
 using ItemSet = uint64_t;
 
+// From this data format on, all nodes understand bundles at ordinary ballots, and answer a bundle
+// that is sent again.
+inline constexpr uint32_t kDataFormatOfBundledPrepares = 15;
+
 struct Bundle {
   bool reads() const { return ballot.IsNone(); }
+  // Returns the ballot at which a replica has accepted an item's value when it sets the item's bit.
+  // The items have values unless the result is none.
+  Ballot accepted() const { return prepares ? earlier_vote : ballot; }
 
   // The sender never uses this number again within its generation. For reads it is also the
   // ReadQuery::round of every item.
   uint64_t number = 0;
-  // The fast or the unanimous ballot of all accept requests; none if the items are read queries.
+  // The ballot of all prepares or accept requests; none if the items are read queries.
   Ballot ballot;
   // From 1 to kBundleItemsMax encoded items. They are encoded once for all receivers.
   std::shared_ptr<const std::string> items;
+  // True if the items are prepares. The ballot is then an ordinary one.
+  bool prepares = false;
+  // The unanimous ballot at which the sender has proposed the same values before, or none. Only a
+  // bundle at an ordinary ballot has one.
+  Ballot earlier_vote = {};
 };
 
 // One item, as views into Bundle::items.
 struct BundleItem {
   std::string_view object;
-  // The newest entry that the sender knows to be chosen. An accept request is for the next one.
+  // The newest entry that the sender knows to be chosen. A proposal is for the next one.
   EntryId chosen;
-  // Only an accept request has the following fields. `chosen_at` is a ballot at which `chosen` was
+  // A read query does not have the following fields. `chosen_at` is a ballot at which `chosen` was
   // chosen, or none if the sender does not know one.
   Ballot chosen_at;
   ValueView value;
 };
 
-// These append one item to the bytes of Bundle::items.
+// These append one item to the bytes of Bundle::items. A prepare with an earlier vote is encoded
+// like an accept request.
 void AppendReadItem(std::string_view object, EntryId chosen, std::string& items);
+void AppendPrepareItem(std::string_view object, EntryId chosen, Ballot chosen_at,
+                       std::string& items);
 void AppendAcceptItem(std::string_view object, EntryId chosen, Ballot chosen_at,
                       std::string_view encoded_value, std::string& items);
 
@@ -59,11 +74,20 @@ struct Bitmap {
     kVoted = 1,    // To the bundle's sender: these values are accepted, and that is durable.
     kChosen = 2,   // From the bundle's sender: these values are chosen at the bundle's ballot.
     kCurrent = 3,  // To the bundle's sender: these objects are unchanged (Unchanged in message.h).
+    // To the bundle's sender: its ballot is promised for these items, and that is durable. The last
+    // vote for each was at Bundle::earlier_vote.
+    kPromised = 4,
   };
   Kind kind = Kind::kVoted;
   uint64_t number = 0;
   ItemSet items = 0;
 };
+
+// Returns the kind of bitmap that answers `bundle`.
+inline Bitmap::Kind AnswerKindOf(const Bundle& bundle) {
+  if (bundle.reads()) return Bitmap::Kind::kCurrent;
+  return bundle.prepares ? Bitmap::Kind::kPromised : Bitmap::Kind::kVoted;
+}
 
 // The receiver handles the bitmaps first, and then the bundle.
 struct RowMessage {

@@ -51,17 +51,19 @@ std::string Show(const ReadBundle& m) { return "read? " + Show(m.queries); }
 std::string Show(const UnchangedBundle& m) { return "read! unchanged: " + Show(m.queries); }
 
 std::string Show(const Bitmap& m) {
-  std::string text = m.kind == Bitmap::Kind::kVoted    ? "voted"
-                     : m.kind == Bitmap::Kind::kChosen ? "chosen"
-                                                       : "current";
+  std::string text = m.kind == Bitmap::Kind::kVoted      ? "voted"
+                     : m.kind == Bitmap::Kind::kChosen   ? "chosen"
+                     : m.kind == Bitmap::Kind::kPromised ? "promised"
+                                                         : "current";
   text += " in bundle " + std::to_string(m.number) + ":";
   ForEachItem(m.items, [&](size_t i) { text += " " + std::to_string(i); });
   return m.items == 0 ? text + " none" : text;
 }
 
 std::string Show(const Bundle& m) {
+  const char* const kind = m.prepares ? " of prepares at " : " of accepts at ";
   std::string text = "bundle " + std::to_string(m.number) +
-                     (m.reads() ? " of reads:" : " of accepts at " + ToString(m.ballot) + ":");
+                     (m.reads() ? " of reads:" : kind + ToString(m.ballot) + ":");
   std::vector<BundleItem> items;
   if (!ParseItems(m, &items)) return text + " malformed";
   for (const BundleItem& item : items) {
@@ -197,7 +199,9 @@ Message MessageOfItem(const Bundle& bundle, const BundleItem& item) {
   PaxosMessage request;
   request.object = item.object;
   request.entry = item.chosen.Next();
-  request.accept_request = {bundle.ballot, bundle.ballot, CopyValue(item.value)};
+  (bundle.prepares ? request.state : request.accept_request.emplace()) = {
+      bundle.ballot, bundle.accepted(),
+      bundle.accepted().IsNone() ? nullptr : CopyValue(item.value)};
   if (!item.chosen_at.IsNone()) request.chosen = {item.chosen, item.chosen_at, nullptr};
   return Message(std::move(request));
 }
@@ -211,7 +215,7 @@ Message MessageOfBit(Bitmap::Kind kind, const Bundle& bundle, const BundleItem& 
     message.chosen = {item.chosen.Next(), bundle.ballot, nullptr};
   } else {
     message.entry = item.chosen.Next();
-    message.state = {bundle.ballot, bundle.ballot, nullptr};
+    message.state = {bundle.ballot, bundle.accepted(), nullptr};
   }
   return Message(std::move(message));
 }

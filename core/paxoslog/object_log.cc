@@ -39,10 +39,17 @@ void ObjectLog::Resume(const RowHistory& history) {
   chosen_ballot_ = history.chosen_at;
   store_is_behind_ |= history.needs_mark;
   fast_right_ |= history.owned;
-  if (history.unsynced) SetDurable(AcceptorState());
+  const AcceptorState own = pending_.actual();
+  const auto [promised, accepted] = history.durable;
+  if (history.unsynced) SetDurable({promised, accepted, accepted.IsNone() ? nullptr : own.value});
   if (!history.proposed) return;
-  const AcceptorState& vote = pending_.actual();
-  attempt_ = Attempt{.ballot = vote.accepted, .value = vote.value, .sent = true, .voted = true};
+  const bool voted = own.accepted == own.promised;
+  const bool durable_first = own.promised.round == 0 && IsUnwritten();
+  attempt_ = Attempt{.ballot = own.promised,
+                     .value = own.value != nullptr ? own.value : history.prepared,
+                     .sent = !history.unsynced || (voted && !durable_first),
+                     .voted = voted,
+                     .durable_first = durable_first};
 }
 
 // --- Proposing

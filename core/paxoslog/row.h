@@ -26,9 +26,10 @@ struct RowMemory {
   bool learned : 1 = false;
   // This replica owns the next entry, and has not used its fast ballot there.
   bool owned : 1 = false;
-  // The vote that the store has as pending may not be durable yet.
+  // The promise or vote that the store has as pending may not be durable yet.
   bool unsynced : 1 = false;
-  // The pending value belongs to a bundle, whose timer makes sure that the entry gets decided.
+  // The pending value, or this replica's own prepare, belongs to a bundle, whose timer makes sure
+  // that the entry gets decided.
   bool bundled : 1 = false;
   // The cached value was used since it was last considered for eviction.
   bool used : 1 = false;
@@ -51,13 +52,24 @@ struct StoredRow {
   bool recovering = false;
 };
 
+// The ballots of a row's acceptor state.
+struct RowBallots {
+  Ballot promised, accepted;
+  friend bool operator==(const RowBallots&, const RowBallots&) = default;
+};
+
 // What a row knows beyond its LogState. An ObjectLog that takes the row's place continues from it.
 struct RowHistory {
   Ballot chosen_at;         // A ballot at which the newest entry was chosen; none if unknown.
   bool needs_mark = false;  // The store still has the newest chosen entry as pending.
   bool owned = false;       // This replica may use its fast ballot at the pending entry.
-  bool unsynced = false;    // The vote at the pending entry is not durable.
-  bool proposed = false;  // That vote is this replica's own attempt, whose accept request has left.
+  bool unsynced = false;    // The promise or vote at the pending entry is not durable.
+  bool proposed = false;    // That promise or vote belongs to this replica's own attempt.
+  // The durable state of the pending entry, if `unsynced` is set. All votes of a row at one entry
+  // are for the same value.
+  RowBallots durable = {};
+  // The value of the own attempt, if the row has not voted for it yet.
+  ValuePtr prepared = nullptr;
 };
 
 // A vote of a row. It means the same as an EntryRecord of the kind kAccept whose `promised` and

@@ -1,5 +1,7 @@
 #include "core/paxoslog/row_rules.h"
 
+#include <algorithm>
+
 #include "core/base/planted_bug.h"
 
 namespace paxosstore {
@@ -10,10 +12,31 @@ bool IsQuiet(const StoredRow& row) {
 }
 
 std::optional<RowVote> VoteOfRow(const StoredRow& row, EntryId chosen, Ballot ballot,
-                                 const Group& group) {
-  if (!IsQuiet(row) || VersionOf(row) != chosen) return std::nullopt;
+                                 const Group& group, Ballot earlier_vote) {
+  const bool fits = IsQuiet(row)
+                        ? VersionOf(row) == chosen
+                        : ballot.IsOrdinary() && IsPendingAt(row, chosen, {ballot, earlier_vote});
+  if (!fits) return std::nullopt;
   if (ballot.IsUnanimous() && ConfigurationOf(ballot) != group.configuration) return std::nullopt;
   return RowVote{chosen.Next(), /*previous_is_chosen=*/HasLearned(row), ballot};
+}
+
+bool MayPromise(const StoredRow& row, EntryId chosen, Ballot earlier_vote) {
+  if (earlier_vote.IsNone()) return IsQuiet(row) && VersionOf(row) == chosen;
+  return IsPendingAt(row, chosen, {earlier_vote, earlier_vote});
+}
+
+// An object without a record shows the state of its default object, which may not be durable.
+bool IsPendingAt(const StoredRow& row, EntryId chosen, RowBallots ballots) {
+  return row.memory != nullptr && !row.memory->learned && !row.recovering && !row.has_elements &&
+         row.chosen == chosen && RowBallots{row.promised, row.accepted} == ballots;
+}
+
+Ballot FirstOrdinaryBallot(const Group& group) {
+  uint64_t round = 0;
+  STEP(round = RoundsBefore(group.incarnation), kBallotReusedAfterReturn);
+  STEP(round = std::max(round, group.rounds_before), kBallotReusedAfterRemoval);
+  return {round + 1, group.SelfId()};
 }
 
 Ballot BallotOfRow(const StoredRow& row, const ProposalId& previous, const Group& group) {
@@ -23,6 +46,12 @@ Ballot BallotOfRow(const StoredRow& row, const ProposalId& previous, const Group
     return FastBallot(group.SelfId());
   if (group.size != kUnanimousReplicas) return Ballot();
   return UnanimousBallot(group.SelfId(), group.configuration, group.incarnation);
+}
+
+void NotePromise(RowMemory& memory, bool own) {
+  memory.learned = memory.owned = false;
+  memory.unsynced = true;
+  memory.bundled |= own;
 }
 
 void NoteVote(RowMemory& memory) {
@@ -44,7 +73,7 @@ RowHistory HistoryOf(const StoredRow& row, NodeId self) {
           .needs_mark = memory.learned,
           .owned = memory.owned,
           .unsynced = TRIGGER(memory.unsynced, kRowTakenForDurable),
-          .proposed = memory.bundled && row.accepted.replica == self};
+          .proposed = memory.bundled && row.promised.replica == self};
 }
 
 // Each pass judges all items that have the same voters as the first one. Usually these are all.

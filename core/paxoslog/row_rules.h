@@ -1,5 +1,5 @@
 // The rules by which a row (row.h) takes part in Paxos, as pure functions. They are the special
-// case of ObjectLog in which nothing is pending and an entry needs no prepare. ObjectLog remains
+// case of ObjectLog in which an entry has only one proposer and one value. ObjectLog remains
 // the definition, and tests/core/paxoslog/row_rules_test.cc compares the two.
 #ifndef PAXOSSTORE_CORE_PAXOSLOG_ROW_RULES_H_
 #define PAXOSSTORE_CORE_PAXOSLOG_ROW_RULES_H_
@@ -23,13 +23,25 @@ inline EntryId VersionOf(const StoredRow& row) {
 }
 
 // Returns whether the row has promised, accepted and forgotten nothing after its version, and has
-// no elements. Only such a row votes, proposes or reads.
+// no elements. Only such a row begins a proposal or a read.
 bool IsQuiet(const StoredRow& row);
 
 // Returns the vote with which the row accepts a value at `ballot` for the entry after `chosen`, or
-// nullopt if ObjectLog has to decide. REQUIRES: `ballot` is a fast or a unanimous ballot.
+// nullopt if ObjectLog has to decide. `earlier_vote` is a ballot at which the same value was
+// proposed before, or none.
 std::optional<RowVote> VoteOfRow(const StoredRow& row, EntryId chosen, Ballot ballot,
-                                 const Group& group);
+                                 const Group& group, Ballot earlier_vote = {});
+
+// Returns whether the row promises an ordinary ballot for the entry after `chosen`, and its last
+// vote there is at `earlier_vote`, which may be none. Otherwise ObjectLog has to decide.
+bool MayPromise(const StoredRow& row, EntryId chosen, Ballot earlier_vote);
+
+// Returns whether the entry after `chosen` is pending at the row, with exactly these ballots.
+bool IsPendingAt(const StoredRow& row, EntryId chosen, RowBallots ballots);
+
+// Returns the ballot of a row's prepare. It is fresh, because such a row has promised no ordinary
+// ballot at its pending entry.
+Ballot FirstOrdinaryBallot(const Group& group);
 
 // Returns the ballot at which a quiet row may propose without a prepare, or none. `previous` is the
 // id of its chosen value. The fast ballot of a first entry is never returned, because that vote
@@ -41,8 +53,9 @@ inline bool HoldsVote(const StoredRow& row, EntryId chosen, Ballot ballot) {
   return row.chosen == chosen && row.accepted == ballot;
 }
 
-// These update the flags of a row whose vote is being written, and of one whose vote is chosen.
-// `own` says whether this replica has proposed the value.
+// These update the flags of a row whose promise or vote is being written, and of one whose vote is
+// chosen. `own` says whether this replica has proposed the value.
+void NotePromise(RowMemory& memory, bool own);
 void NoteVote(RowMemory& memory);
 void NoteChosen(RowMemory& memory, bool own);
 

@@ -108,6 +108,8 @@ class FieldWriter {
       Put(wire::RowMessage::Bundle::kNumberFieldNumber, bundle.number);
       Put(wire::RowMessage::Bundle::kBallotFieldNumber, bundle.ballot);
       Put(wire::RowMessage::Bundle::kItemsFieldNumber, *bundle.items);
+      Put(wire::RowMessage::Bundle::kPreparesFieldNumber, uint64_t{bundle.prepares});
+      Put(wire::RowMessage::Bundle::kEarlierVoteFieldNumber, bundle.earlier_vote);
     });
   }
   template <typename T>
@@ -234,6 +236,8 @@ class FieldReader {
     auto items = std::make_shared<std::string>();
     Get(wire::RowMessage::Bundle::kItemsFieldNumber, *items);
     bundle.items = std::move(items);
+    Get(wire::RowMessage::Bundle::kPreparesFieldNumber, bundle.prepares);
+    Get(wire::RowMessage::Bundle::kEarlierVoteFieldNumber, bundle.earlier_vote);
   }
   void GetAll(RowMessage& rows) {
     while (ok_ && Has(wire::RowMessage::kBitmapsFieldNumber))

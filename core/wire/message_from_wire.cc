@@ -68,7 +68,8 @@ absl::Status Read(const wire::RowMessage& in, RowMessage& out) {
   }
   if (in.has_bundle()) {
     out.bundle = {in.bundle().number(), From(in.bundle().ballot()),
-                  std::make_shared<const std::string>(in.bundle().items())};
+                  std::make_shared<const std::string>(in.bundle().items()), in.bundle().prepares(),
+                  From(in.bundle().earlier_vote())};
   }
   return absl::OkStatus();
 }

@@ -81,6 +81,9 @@ struct BodyToWire {
     bundle.set_number(in.bundle->number);
     if (!in.bundle->reads()) Set(in.bundle->ballot, bundle.mutable_ballot());
     bundle.set_items(*in.bundle->items);
+    bundle.set_prepares(in.bundle->prepares);
+    if (!in.bundle->earlier_vote.IsNone())
+      Set(in.bundle->earlier_vote, bundle.mutable_earlier_vote());
   }
   void operator()(const ReadReply& in) const {
     wire::ReadReply& to = *out.mutable_read_reply();

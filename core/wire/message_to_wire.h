@@ -21,7 +21,7 @@ const char* FaultOf(const SentChosen& chosen);
 // Returns whether `number` is the value of a Bitmap::Kind.
 constexpr bool IsBitmapKind(uint32_t number) {
   return number >= static_cast<uint32_t>(Bitmap::Kind::kVoted) &&
-         number <= static_cast<uint32_t>(Bitmap::Kind::kCurrent);
+         number <= static_cast<uint32_t>(Bitmap::Kind::kPromised);
 }
 
 }  // namespace paxosstore

@@ -47,15 +47,17 @@ void Unanimity::NoteLag(Duration lag) {
 }
 
 void Unanimity::OnLate(const ObjectLog& log, Duration took) {
+  OnLate(log.group(), log.pending().VotersAt(log.pending().actual().accepted), 1, took);
+}
+
+void Unanimity::OnLate(const Group& group, ReplicaSet voters, size_t count, Duration took) {
   SOMETIMES(kThirdVoteLate);
   DECISION(CurrentObject(), "stops waiting for the third vote after {} (its usual lag: {})", took,
            lag_);
-  ++core_->stats.late_votes;
+  core_->stats.late_votes += count;
   NoteLag(took);
-  const Group& group = log.group();
   for (ReplicaIndex i = 0; i < group.size; ++i) {
-    const bool has_voted = log.pending().view(i).accepted == log.pending().actual().accepted;
-    if (i != group.self && !has_voted)
+    if (i != group.self && !voters[i])
       health_->detector.OnLate(group.nodes[i], kVotes, core_->Now(), /*at_least=*/took * 2);
   }
 }

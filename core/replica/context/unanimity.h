@@ -34,12 +34,16 @@ class Unanimity {
   // Records that an attempt that needs all three votes still lacks one, `took` after it began. Such
   // attempts are then avoided for a while.
   void OnLate(const ObjectLog& log, Duration took);
+  // Does the same for `count` attempts in `group` that have the votes of `voters`.
+  void OnLate(const Group& group, ReplicaSet voters, size_t count, Duration took);
   // Records that a request was forwarded here instead of to `node`, presumably because `node` is
   // slow or down. Attempts that need its vote are then avoided briefly.
   void OnPassedBy(NodeId node);
   // Records that the current proposal in `log` is being resent for lack of answers. If it needs all
   // three votes, no more such proposals are made until a value of this replica is chosen.
   void OnUnanswered(const ObjectLog& log);
+  // Does the same for proposals at `ballot`.
+  void OnUnanswered(Ballot ballot) { unanswered_ |= ballot.IsUnanimous(); }
   // Updates the estimate of how late third votes arrive, after the newest entry of `log` was
   // chosen. `two_voted_at` is the time of the second vote, or zero if no third vote was awaited.
   void OnChosen(const ObjectLog& log, Instant two_voted_at);

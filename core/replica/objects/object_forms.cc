@@ -20,14 +20,15 @@ constexpr auto kDemotedAtOnce = THRESHOLD(kDemotedObjects, 256);
 std::optional<LogState> ObjectForms::StateOfRow(const Row& row) const {
   const RowMemory* const memory = row.stored.memory;
   if (memory == nullptr) return std::nullopt;
+  CHECK(memory->cached() || !memory->learned);
+  if (!memory->cached() && row.stored.chosen != EntryId()) return std::nullopt;
+  if (!memory->cached() && !memory->bundled) return std::nullopt;
   LogState state;
-  if (memory->bundled) {
+  if (!memory->learned) state.pending = {row.stored.promised, row.stored.accepted, nullptr};
+  if (!state.pending.accepted.IsNone()) {
     const std::string_view voted = core_->row_path->VoteOf(row.name, row.stored);
-    if (voted.empty() || (!memory->cached() && row.stored.chosen != EntryId())) return std::nullopt;
-    state.pending = {row.stored.promised, row.stored.accepted, *DecodeValue(voted)};
-  } else if (!memory->cached()) {
-    CHECK(!memory->learned);
-    return std::nullopt;
+    if (voted.empty()) return std::nullopt;
+    state.pending.value = *DecodeValue(voted);
   }
   state.chosen = VersionOf(row.stored);
   if (memory->cached()) state.chosen_value = *DecodeValue(memory->value());
@@ -44,7 +45,10 @@ ObjectForms::TakenRow ObjectForms::TakeRow(std::string_view name) {
     const RowPath::Proposal proposal = core_->row_path->ProposalOf(name);
     taken.history.chosen_at = proposal.previous_chosen_at;
     taken.history.unsynced &= !proposal.durable;
+    if (row.stored.accepted.IsNone()) taken.history.prepared = *DecodeValue(proposal.value);
   }
+  if (taken.history.unsynced) taken.history.durable = objects_->rows.DurableOf(row);
+  SOMETIMES_IF(!taken.history.durable.promised.IsNone(), kPromotedBetweenSyncs);
   DECISION_IF(taken.bundled || taken.state.has_value(), name,
               "promotes the row at entry {} (waits for a sync: {}; it is in a bundle: {})",
               VersionOf(row.stored), taken.history.unsynced, taken.bundled);
@@ -81,10 +85,13 @@ void ObjectForms::ResendAt(Object& object, Instant sent_at, Instant resend_at) {
   objects_->Do(object, step);
 }
 
-void ObjectForms::MarkVoteDurable(Object& object, EntryId entry, Ballot ballot) {
+void ObjectForms::MarkDurable(Object& object, EntryId entry, RowBallots ballots) {
+  const Instance& pending = object.log().pending();
+  if (pending.durable().promised > ballots.promised) return;
   const DecisionScope scope(object.name);
   ProtocolStep step;
-  object.protocol.MarkDurable(entry, {ballot, ballot, object.log().pending().actual().value}, step);
+  object.protocol.MarkDurable(entry, {ballots.promised, ballots.accepted, pending.actual().value},
+                              step);
   objects_->CarryOut(object, std::move(step));
 }
 

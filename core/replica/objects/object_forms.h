@@ -42,9 +42,9 @@ class ObjectForms {
   // Sets the timer for the attempt or the read that `object` has taken over from a bundle, which
   // was sent at `sent_at`.
   void ResendAt(Object& object, Instant sent_at, Instant resend_at);
-  // Tells `object` that the vote of its row, at `ballot` for `entry`, is durable. REQUIRES: that is
-  // the store's pending vote.
-  void MarkVoteDurable(Object& object, EntryId entry, Ballot ballot);
+  // Tells `object` that the promise and vote of its row for `entry` are durable. REQUIRES: the
+  // store has no later vote.
+  void MarkDurable(Object& object, EntryId entry, RowBallots ballots);
   // Lets the object's timer expire now.
   void ExpireAlarm(Object& object) { alarms_->Expire(object); }
 

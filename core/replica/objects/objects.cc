@@ -88,9 +88,8 @@ void Objects::Notify(void (ObjectListener::*event)(Object&), Object& object) {
   }
 }
 
-// Returns the replica that may write the object's first entry without a prepare, or 0 for none. A
-// replica that has lost data may already have used that right. After a change of members, so may
-// the replica that was preferred before.
+// A replica that has lost data may already have used its right to the first entry. After a change
+// of members, so may the replica that was preferred before.
 NodeId Objects::OwnerOfFirstEntry(std::string_view name) const {
   // The objects that inherit from a default object have owners of their own.
   if (IsDefaultObject(name)) return NodeId();
@@ -123,7 +122,8 @@ bool Objects::Evict(std::string_view name) {
   if (object == nullptr) {
     StoreHandle handle;
     const Row row = rows.Find(name, &handle);
-    if (row.stored.memory != nullptr && row.stored.memory->bundled) return false;
+    const RowMemory* const memory = row.stored.memory;
+    if (memory != nullptr && (memory->bundled || memory->unsynced)) return false;
     rows.Mark(row);
     rows.Clear(row);
     return true;

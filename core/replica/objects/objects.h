@@ -111,6 +111,8 @@ class Objects {
   void Regroup();
   // Takes the object out of memory, in either form. Returns false if it is still in use.
   bool Evict(std::string_view name);
+  // Returns the replica that may write the object's first entry without a prepare, or 0 for none.
+  NodeId OwnerOfFirstEntry(std::string_view name) const;
 
   // Marks the object as possibly changed, so that the next CheckInvariants examines it.
   void Touch(Object& object) { resident_.Touch(object); }
@@ -128,7 +130,6 @@ class Objects {
   Unanimity unanimity;
 
  private:
-  NodeId OwnerOfFirstEntry(std::string_view name) const;
   void OnChosen(Object& object);
   void Notify(void (ObjectListener::*event)(Object&), Object& object);
 

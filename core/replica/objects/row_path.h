@@ -28,7 +28,7 @@ class RowPath {
   struct Proposal {
     std::string_view value;     // The encoded value; empty if the row has no such proposal.
     Ballot previous_chosen_at;  // A ballot at which the entry before was chosen, or none.
-    bool durable = false;       // Whether this replica's own vote is durable.
+    bool durable = false;       // Whether this replica's latest record is durable.
   };
   virtual Proposal ProposalOf(std::string_view name) const = 0;
   // Returns the encoded value for which the row has voted in a bundle, of this replica or of

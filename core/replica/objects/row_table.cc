@@ -27,6 +27,8 @@ constexpr uint32_t kRowTimeMask = (1u << RowMemory::kTimeBits) - 1;
 // Allocators round sizes up anyway, and the next value of a row often fits into the same buffer.
 size_t CapacityFor(size_t size) { return (size + 15) & ~size_t{15}; }
 
+absl::string_view KeyOfRow(const Row& row) { return {row.name.data(), row.name.size()}; }
+
 uint32_t RowTimeOf(Instant time) {
   return static_cast<uint32_t>((time - Instant()).ns / 1'000'000 + 1) & kRowTimeMask;
 }
@@ -57,24 +59,63 @@ void RowTable::Vote(const Row& row, const RowVote& vote, const ValueView& value)
            "accepts value {} at ballot {} for entry {} as a row (the store has promise {} after "
            "entry {})",
            value.id, vote.ballot, vote.entry, row.stored.promised, row.stored.chosen);
-  EntryStore& store = *core_->seam.store;
-  const bool inherits = row.inherits != nullptr && row.stored.chosen != EntryId();
-  if (inherits) store.WriteState(row.name, StateOf(row.inherits->log()), Done());
+  if (row.inherits != nullptr) RecordInherited(row, vote.ballot);
+  if (vote.ballot.IsOrdinary()) KeepDurable(row);
   if (ShardObserver* const observer = core_->seam.observer)
     observer->OnState(row.name, vote.entry, {vote.ballot, vote.ballot, CopyValue(value)});
   SkipMark(row);
-  RowMemory& memory = store.WriteVote(row.name, row.handle, vote, value);
-  NoteVote(memory);
-  if (!inherits || vote.ballot.replica != core_->seam.self) return;
+  NoteVote(core_->seam.store->WriteVote(row.name, row.handle, vote, value));
+}
+
+void RowTable::Promise(const Row& row, Ballot ballot, std::string_view voted) {
+  promise_.object = row.name;
+  promise_.entry = VersionOf(row.stored).Next();
+  promise_.previous_is_chosen = HasLearned(row.stored);
+  promise_.promised = ballot;
+  promise_.handle = row.handle;
+  const Ballot accepted = HasLearned(row.stored) ? Ballot() : row.stored.accepted;
+  DECISION(row.name, "promises ballot {} for entry {} as a row (it has voted at {})", ballot,
+           promise_.entry, accepted);
+  if (row.inherits != nullptr) RecordInherited(row, ballot);
+  KeepDurable(row);
+  if (ShardObserver* const observer = core_->seam.observer) {
+    observer->OnState(row.name, promise_.entry,
+                      {ballot, accepted, accepted.IsNone() ? nullptr : *DecodeValue(voted)});
+  }
+  SkipMark(row);
+  core_->seam.store->Write(promise_, Done());
+  NotePromise(*Find(row.name, row.handle).stored.memory, ballot.replica == core_->seam.self);
+}
+
+// Gives the row a record of the state that it inherits. The proposer of `ballot` also caches the
+// inherited value.
+void RowTable::RecordInherited(const Row& row, Ballot ballot) {
+  if (row.stored.chosen == EntryId()) return;
+  core_->seam.store->WriteState(row.name, StateOf(row.inherits->log()), Done());
+  if (ballot.replica != core_->seam.self) return;
   SOMETIMES(kRowInherited);
   std::string inherited;
   EncodeValue(*row.inherits->log().chosen_value(), inherited);
-  Cache(memory, inherited);
+  Cache(*Find(row.name, row.handle).stored.memory, inherited);
+}
+
+// Remembers the durable state of the row's pending entry, which is about to get another record.
+void RowTable::KeepDurable(const Row& row) {
+  if (IsQuiet(row.stored) || row.stored.memory->unsynced) return;
+  durable_[KeyOfRow(row)] = {row.stored.promised, row.stored.accepted};
+}
+
+void RowTable::ForgetDurable(const Row& row) { durable_.erase(KeyOfRow(row)); }
+
+RowBallots RowTable::DurableOf(const Row& row) const {
+  const auto found = durable_.find(KeyOfRow(row));
+  return found == durable_.end() ? RowBallots() : found->second;
 }
 
 void RowTable::Learn(const Row& row, std::string_view value) {
   RowMemory& memory = *row.stored.memory;
   CHECK(memory.bundled && !memory.learned);
+  if (!durable_.empty() && memory.unsynced) ForgetDurable(row);
   NoteChosen(memory, /*own=*/row.stored.accepted.replica == core_->seam.self);
   memory.chosen_ms = RowTimeOf(core_->TimeOfTurn());
   Cache(memory, value);
@@ -146,6 +187,7 @@ void RowTable::Fill(const Row& row, const Value& value, const RowHistory& histor
 void RowTable::Clear(const Row& row) {
   if (row.stored.memory == nullptr) return;
   SkipMark(row);
+  if (row.stored.memory->unsynced) ForgetDurable(row);
   Uncache(*row.stored.memory);
   *row.stored.memory = RowMemory();
 }

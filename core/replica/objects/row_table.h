@@ -9,8 +9,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
+#include "absl/container/flat_hash_map.h"
 #include "core/base/threshold.h"
 #include "core/paxoslog/row_rules.h"
 #include "core/replica/context/shard_core.h"
@@ -49,6 +51,16 @@ class RowTable {
 
   // Starts to write the row's vote for `value`. The caller waits for it with EntryStore::Barrier.
   void Vote(const Row& row, const RowVote& vote, const ValueView& value);
+  // Starts to write the row's promise in the same way. `voted` is the value that the row has
+  // accepted at its pending entry; it is ignored if there is none.
+  void Promise(const Row& row, Ballot ballot, std::string_view voted);
+  // Notes that the row's latest promise or vote is durable.
+  void NoteSynced(const Row& row) {
+    row.stored.memory->unsynced = false;
+    if (!durable_.empty()) ForgetDurable(row);
+  }
+  // Returns the durable state of the row's pending entry. REQUIRES: RowMemory::unsynced is set.
+  RowBallots DurableOf(const Row& row) const;
   // Notes that `value`, which is the row's vote, is chosen.
   void Learn(const Row& row, std::string_view value);
   // Caches `value`, the encoded value of the row's version.
@@ -77,6 +89,9 @@ class RowTable {
   void CheckInvariants() const;
 
  private:
+  void RecordInherited(const Row& row, Ballot ballot);
+  void KeepDurable(const Row& row);
+  void ForgetDurable(const Row& row);
   void CountUnmarked(const Row& row, int sign);
   void MarkAt(uint64_t number);
   void Uncache(RowMemory& memory);
@@ -87,8 +102,12 @@ class RowTable {
   uint64_t unmarked_ = 0;  // The number of rows with RowMemory::learned.
   // Eviction uses the clock algorithm over the store's object numbers.
   uint64_t hand_ = 0;
-  uint64_t looks_ = 0;  // How many more rows the next Shrink may examine.
-  EntryRecord mark_;    // All chosen marks reuse this record, to avoid allocations.
+  uint64_t looks_ = 0;   // How many more rows the next Shrink may examine.
+  EntryRecord mark_;     // All chosen marks reuse this record, to avoid allocations.
+  EntryRecord promise_;  // All promises reuse this record.
+  // The durable state of each unsynced row for which that state is not empty. The row may have
+  // reported it, so an Object that takes its place must know it. The map is never iterated.
+  absl::flat_hash_map<std::string, RowBallots> durable_;
 };
 
 }  // namespace paxosstore

@@ -40,7 +40,7 @@ struct ActiveRow : boost::intrusive::unordered_set_base_hook<boost::intrusive::s
   struct Item {
     SentBundle* bundle = nullptr;
     size_t index = 0;
-    size_t value_at = 0, value_size = 0;  // Where the proposed value is in Bundle::items.
+    size_t value_at = 0, value_size = 0;  // Where the proposed value is in SentBundle::items.
     Ballot previous_chosen_at;
   } item;
 

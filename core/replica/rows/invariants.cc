@@ -21,6 +21,7 @@ void SentBundles::CheckInvariants() const {
     CHECK(bundle.timer != TimerId());
     CHECK_EQ(bundle.configuration, members_->configuration.id);
     CHECK_EQ(bundle.open & bundle.promoted, 0u);
+    if (bundle.awaits_disk) CHECK(bundle.asked.count() == 1 && bundle.promoted == 0);
     if (bundle.open == 0) continue;
     const Group& group = *bundle.group;
     CHECK_EQ(ItemsWithQuorum(bundle.answers, bundle.open, bundle.message.ballot, group), 0u);

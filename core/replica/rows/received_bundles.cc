@@ -17,98 +17,130 @@ bool AreRowsUsable(const ShardCore& core, const Members& members) {
          !members.generations.rejoining();
 }
 
-void ReceivedBundles::Accept(NodeId from, const Bundle& bundle,
-                             const std::vector<BundleItem>& items, DeliverFn deliver) {
-  const Key key{from, bundle.number};
-  if (by_key_.contains(key)) return SOMETIMES(kBundleRepeated);
-  EntryStore& store = *core_->seam.store;
+// A bundle that arrives again is handled again, because its answers may have been lost.
+void ReceivedBundles::Receive(NodeId from, const Bundle& bundle,
+                              const std::vector<BundleItem>& items, DeliverFn deliver) {
   ItemSet general = FirstItems(items.size());
   // With a full backlog the general path drops nearly all items, so the bundle is not kept either.
   if (!core_->backlog.IsFull()) {
-    const Instant settle_at = core_->TimeOfTurn() + core_->options.settle_after;
-    const auto received = by_key_[key] = by_arrival_.insert(
-        by_arrival_.end(), {key, bundle, items, std::vector<StoreHandle>(items.size()), settle_at,
-                            members_->generations->own, general});
-    if (!armed_) Arm();
-    if (AreRowsUsable(*core_, *members_) && !store.ShortOfRoom() && store.HasRoom()) {
-      const uint32_t data_format = store.data_format();
-      for (size_t i = 0; i < items.size() && !core_->failed; ++i) {
-        if (Vote(*received, i, data_format)) received->voted |= OnlyItem(i);
-      }
+    const auto [found, is_new] = by_key_.try_emplace({from, bundle.number});
+    SOMETIMES_IF(!is_new, kBundleRepeated);
+    if (is_new) {
+      const Instant settle_at = core_->TimeOfTurn() + core_->options.settle_after;
+      found->second = by_arrival_.insert(
+          by_arrival_.end(), {found->first, bundle, items, std::vector<StoreHandle>(items.size()),
+                              settle_at, general});
+      if (!armed_) Arm(settle_at);
     }
-    general &= ~received->voted;
-    if (received->voted != 0) {
-      const uint64_t bytes =
-          core_->backlog.OnWrite(std::popcount(received->voted), bundle.items->size());
-      store.Barrier(core_->IfDurable(
-          [this, key, bytes, began = core_->TimeOfTurn(), votes = std::popcount(received->voted)] {
-            core_->backlog.OnDurable(bytes);
-            core_->metrics.sync.Record(core_->TimeOfTurn() - began, votes);
-            SendVotes(key);
-          }));
-      if (PLANTED_BUG(kVotesLeaveUnsynced)) SendVotes(key);
-      ForEachItem(received->voted, [&](size_t i) {
-        if (BUGGIFY(kLeaveRowPath) && !core_->failed) objects_->Get(items[i].object);
-      });
-      SOMETIMES_IF(general != 0, kBundlePartlyVoted);
-    }
+    Received& received = *found->second;
+    const ItemSet written = WriteAll(received);
+    general &= received.open & ~written;
+    SOMETIMES_IF(written != 0 && general != 0, kBundlePartlyVoted);
+    if (received.bundle.prepares) Close(found, ~received.written);
+    if (PLANTED_BUG(kVotesLeaveUnsynced)) Answer({from, bundle.number}, written);
   }
   ForEachItem(general, [&](size_t i) { deliver(MessageOfItem(bundle, items[i])); });
 }
 
-// Returns false if the item needs the general path.
-bool ReceivedBundles::Vote(Received& received, size_t index, uint32_t data_format) {
+// Returns the open items that fit their rows. They are answered when they are durable.
+ItemSet ReceivedBundles::WriteAll(Received& received) {
+  EntryStore& store = *core_->seam.store;
+  if (!AreRowsUsable(*core_, *members_) || store.ShortOfRoom() || !store.HasRoom()) return 0;
+  const uint32_t data_format = store.data_format();
+  ItemSet written = 0;
+  ForEachItem(received.open, [&](size_t i) {
+    if (!core_->failed && Write(received, i, data_format)) written |= OnlyItem(i);
+  });
+  if (written == 0) return 0;
+  const int records = std::popcount(written & ~received.written);
+  received.written |= written;
+  const uint64_t bytes = core_->backlog.OnWrite(records, received.bundle.items->size());
+  store.Barrier(
+      core_->IfDurable([this, key = received.key, written, records, bytes,
+                        began = core_->TimeOfTurn(), generation = members_->generations->own] {
+        core_->backlog.OnDurable(bytes);
+        core_->metrics.sync.Record(core_->TimeOfTurn() - began, records);
+        if (generation == members_->generations->own) Answer(key, written);
+      }));
+  ForEachItem(written, [&](size_t i) {
+    if (BUGGIFY(kLeaveRowPath) && !core_->failed) objects_->Get(received.items[i].object);
+  });
+  return written;
+}
+
+// Writes the row's promise or vote, unless it has that already. Returns false if the item needs the
+// general path.
+bool ReceivedBundles::Write(Received& received, size_t index, uint32_t data_format) {
+  const Bundle& bundle = received.bundle;
   const BundleItem& item = received.items[index];
   const Group* const group = members_->groups.Of(item.object);
   if (group == nullptr || !group->Contains(received.key.first) || IsInternalObject(item.object))
     return false;
-  if (std::max(model::DataFormatOf(item.value.payload),
-               RequestWindow::DataFormatOf(item.value.window)) > data_format)
+  if (!bundle.prepares && std::max(model::DataFormatOf(item.value.payload),
+                                   RequestWindow::DataFormatOf(item.value.window)) > data_format)
     return false;
   // Requests of this replica's own clients may compete with the item.
   if (active_->Find(item.object) != nullptr || BUGGIFY(kLeaveRowPath)) return false;
   if (!objects_->forms.MakeRow(item.object)) return false;
   const Row row = objects_->rows.FindOrInherit(item.object, &received.handles[index]);
-  const std::optional<RowVote> vote =
-      VoteOfRow(row.stored, item.chosen, received.bundle.ballot, *group);
-  if (!vote.has_value() || core_->failed) return false;
-  objects_->rows.Vote(row, *vote, item.value);
-  return true;
+  if (core_->failed) return false;
+  if (bundle.prepares) {
+    if (MayPromise(row.stored, item.chosen, bundle.earlier_vote)) {
+      objects_->rows.Promise(row, bundle.ballot, item.value.encoded);
+      return true;
+    }
+  } else if (const std::optional<RowVote> vote =
+                 VoteOfRow(row.stored, item.chosen, bundle.ballot, *group, bundle.earlier_vote)) {
+    objects_->rows.Vote(row, *vote, item.value);
+    return true;
+  }
+  return IsPendingAt(row.stored, item.chosen, {bundle.ballot, bundle.accepted()});
 }
 
 Row ReceivedBundles::RowOf(Received& received, size_t index) const {
   return objects_->rows.Find(received.items[index].object, &received.handles[index]);
 }
 
-// A vote is reported only if the store still has it, in the same generation. It may have been lost
-// to damage meanwhile.
-void ReceivedBundles::SendVotes(const Key& key) {
+// A promise or vote is reported only if the store still has it. It may have been lost to damage
+// meanwhile. A row that has written a later record reports only that one, when it is durable.
+void ReceivedBundles::Answer(const Key& key, ItemSet written) {
   const auto found = by_key_.find(key);
   if (found == by_key_.end()) return;
   Received& received = *found->second;
-  if (received.generation != members_->generations->own) return;
+  const RowBallots ballots{received.bundle.ballot, received.bundle.accepted()};
   ItemSet durable = 0;
-  ForEachItem(received.voted & received.undecided, [&](size_t i) {
+  ForEachItem(written & received.open, [&](size_t i) {
     const Row row = RowOf(received, i);
-    if (!HoldsVote(row.stored, received.items[i].chosen, received.bundle.ballot)) return;
-    DECISION(row.name, "reports its vote at ballot {} for entry {} in a bitmap",
-             row.stored.accepted, row.stored.chosen.Next());
-    row.stored.memory->unsynced = false;
+    if (!HoldsVote(row.stored, received.items[i].chosen, ballots.accepted)) return;
+    if (row.stored.promised != ballots.promised &&
+        (row.stored.promised < ballots.promised || row.stored.memory->unsynced))
+      return;
+    DECISION(row.name, "reports promise {} and vote {} for entry {} in a bitmap", ballots.promised,
+             ballots.accepted, row.stored.chosen.Next());
+    objects_->rows.NoteSynced(row);
     durable |= OnlyItem(i);
     // An Object that has replaced the row must not deny to a reader the vote that is reported here.
     Object* const object = core_->failed ? nullptr : objects_->Find(row.name);
     if (object != nullptr && !PLANTED_BUG(kObjectDeniesReportedVote))
-      objects_->forms.MarkVoteDurable(*object, row.stored.chosen.Next(), row.stored.accepted);
+      objects_->forms.MarkDurable(*object, row.stored.chosen.Next(), ballots);
   });
-  sender_->Answer(key.first, Bitmap::Kind::kVoted, received.bundle, durable);
+  sender_->Answer(key.first, AnswerKindOf(received.bundle), received.bundle, durable);
+  if (received.bundle.prepares) Close(found, written);
+}
+
+// Forgets the bundle if no other item is open.
+void ReceivedBundles::Close(ByKey::iterator bundle, ItemSet items) {
+  if ((bundle->second->open &= ~items) != 0) return;
+  by_arrival_.erase(bundle->second);
+  by_key_.erase(bundle);
 }
 
 void ReceivedBundles::Learn(NodeId from, const Bitmap& chosen, DeliverFn deliver) {
   const auto found = by_key_.find({from, chosen.number});
   if (found == by_key_.end()) return SOMETIMES(kNoticeOfUnknownBundle);
-  if (BUGGIFY(kNoticeIgnored)) return;
+  if (found->second->bundle.prepares || BUGGIFY(kNoticeIgnored)) return;
   Received& received = *found->second;
-  ForEachItem(chosen.items & received.undecided, [&](size_t i) {
+  ForEachItem(chosen.items & received.open, [&](size_t i) {
     if (core_->failed) return;
     const BundleItem& item = received.items[i];
     const Row row = RowOf(received, i);
@@ -122,10 +154,7 @@ void ReceivedBundles::Learn(NodeId from, const Bitmap& chosen, DeliverFn deliver
     // The general path may have dropped the notice, and the row must not outlive its bundle.
     if (is_row && holds && !core_->failed) objects_->Get(item.object);
   });
-  received.undecided &= ~chosen.items;
-  if (received.undecided != 0) return;
-  by_arrival_.erase(found->second);
-  by_key_.erase(found);
+  Close(found, chosen.items);
 }
 
 // A row is usually promoted by a conflict soon after its vote, or by the deadline of the oldest
@@ -134,8 +163,8 @@ std::string_view ReceivedBundles::VoteOf(std::string_view name, const StoredRow&
   constexpr auto kSearchedMax = THRESHOLD(kSearchedBundles, size_t{256});
   std::string_view value;
   const auto search = [&](const Received& received) {
-    if (received.bundle.ballot != row.accepted) return;
-    ForEachItem(received.voted & received.undecided, [&](size_t i) {
+    if (received.bundle.accepted() != row.accepted) return;
+    ForEachItem(received.written & received.open, [&](size_t i) {
       const BundleItem& item = received.items[i];
       if (item.chosen == row.chosen && item.object == name) value = item.value.encoded;
     });
@@ -147,13 +176,13 @@ std::string_view ReceivedBundles::VoteOf(std::string_view name, const StoredRow&
   return value;
 }
 
-// Forgets the oldest bundle, and leaves its undecided votes to Objects.
+// Forgets the oldest bundle, and leaves its open items to Objects.
 void ReceivedBundles::PromoteOldest(bool settle) {
   Received& received = by_arrival_.front();
-  ForEachItem(received.voted & received.undecided, [&](size_t i) {
+  ForEachItem(received.written & received.open, [&](size_t i) {
     const Row row = RowOf(received, i);
     if (core_->failed || HasLearned(row.stored) ||
-        !HoldsVote(row.stored, received.items[i].chosen, received.bundle.ballot))
+        !HoldsVote(row.stored, received.items[i].chosen, received.bundle.accepted()))
       return;
     Object* const object = objects_->Get(row.name);
     if (object != nullptr && settle) objects_->pending.Settle(*object);
@@ -166,15 +195,25 @@ void ReceivedBundles::PromoteAll() {
   while (!by_arrival_.empty()) PromoteOldest(/*settle=*/false);
 }
 
-void ReceivedBundles::Arm() {
+void ReceivedBundles::Arm(Instant at) {
   armed_ = true;
-  core_->seam.executor->After(
-      by_arrival_.front().settle_at - core_->TimeOfTurn(), core_->Guarded([this] {
-        armed_ = false;
-        if (!by_arrival_.empty() && by_arrival_.front().settle_at <= core_->TimeOfTurn())
-          PromoteOldest(/*settle=*/true);
-        if (!by_arrival_.empty()) Arm();
-      }));
+  core_->seam.executor->After(at - core_->TimeOfTurn(), core_->Guarded([this] { SettleOldest(); }));
+}
+
+// The proposer of a bundle gets the time for one resend, as in PendingWatch.
+void ReceivedBundles::SettleOldest() {
+  armed_ = false;
+  const Instant now = core_->TimeOfTurn();
+  if (!by_arrival_.empty() && by_arrival_.front().settle_at <= now) {
+    const Received& oldest = by_arrival_.front();
+    if (const Group* const group = members_->groups.Of(oldest.items.front().object)) {
+      const Duration waited = now - oldest.settle_at + core_->options.settle_after;
+      const Duration left = members_->health.TimeLeft(*group, waited / 2);
+      if (left > Duration()) return Arm(now + left * 2);
+    }
+    PromoteOldest(/*settle=*/true);
+  }
+  if (!by_arrival_.empty()) Arm(by_arrival_.front().settle_at);
 }
 
 }  // namespace paxosstore

@@ -1,6 +1,7 @@
-// The acceptor's side of bundles. Rows vote for the items that fit them, and the votes leave as one
-// bitmap when they are durable. A bundle is remembered until its commit notices have arrived. If
-// they have not after ShardOptions::settle_after, this replica finishes the entries itself.
+// The acceptor's side of bundles. Rows promise or vote for the items that fit them, and the answers
+// leave as one bitmap when they are durable. A bundle of accept requests is remembered until its
+// commit notices have arrived. If they have not after ShardOptions::settle_after, this replica
+// finishes the entries itself.
 #ifndef PAXOSSTORE_CORE_REPLICA_ROWS_RECEIVED_BUNDLES_H_
 #define PAXOSSTORE_CORE_REPLICA_ROWS_RECEIVED_BUNDLES_H_
 
@@ -28,14 +29,15 @@ class ReceivedBundles {
                   BundleSender* sender)
       : core_(core), members_(members), objects_(objects), active_(active), sender_(sender) {}
 
-  // Handles a bundle of accept requests, whose parsed items are `items`.
-  void Accept(NodeId from, const Bundle& bundle, const std::vector<BundleItem>& items,
-              DeliverFn deliver);
+  // Handles a bundle of prepares or accept requests, whose parsed items are `items`.
+  void Receive(NodeId from, const Bundle& bundle, const std::vector<BundleItem>& items,
+               DeliverFn deliver);
   // Handles a commit notice. One for an unknown bundle is ignored.
   void Learn(NodeId from, const Bitmap& chosen, DeliverFn deliver);
   // Returns the encoded value of the row's vote, or nothing if a short search does not find it.
   std::string_view VoteOf(std::string_view name, const StoredRow& row) const;
-  // Turns all rows with an undecided vote into Objects, and forgets all bundles.
+  // Turns all rows with an undecided vote or an unreported promise into Objects, and forgets all
+  // bundles.
   void PromoteAll();
 
   // Checks that a timer runs while any bundle is remembered.
@@ -49,16 +51,21 @@ class ReceivedBundles {
     std::vector<BundleItem> items;
     std::vector<StoreHandle> handles;
     Instant settle_at;
-    Generation generation;  // This replica's own, when the bundle arrived.
-    ItemSet undecided = 0;  // No commit notice has named these items.
-    ItemSet voted = 0;      // Rows have voted for these items.
+    // These accept requests wait for their commit notice, or these prepares for the disk.
+    ItemSet open = 0;
+    ItemSet written = 0;  // Rows have promised or voted for these items.
   };
 
-  bool Vote(Received& received, size_t index, uint32_t data_format);
-  void SendVotes(const Key& key);
+  using ByKey = std::map<Key, std::list<Received>::iterator>;
+
+  ItemSet WriteAll(Received& received);
+  bool Write(Received& received, size_t index, uint32_t data_format);
+  void Answer(const Key& key, ItemSet written);
+  void Close(ByKey::iterator bundle, ItemSet items);
   Row RowOf(Received& received, size_t index) const;
   void PromoteOldest(bool settle);
-  void Arm();
+  void Arm(Instant at);
+  void SettleOldest();
 
   ShardCore* core_;
   Members* members_;
@@ -66,7 +73,7 @@ class ReceivedBundles {
   const ActiveRows* active_;
   BundleSender* sender_;
   std::list<Received> by_arrival_;
-  std::map<Key, std::list<Received>::iterator> by_key_;
+  ByKey by_key_;
   bool armed_ = false;
 };
 

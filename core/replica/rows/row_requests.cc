@@ -4,12 +4,19 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
+namespace {
+
+// A task starts no further row after this much work, so that other events need not wait long.
+constexpr Duration kStartingCostMax = Milliseconds(5);
+
+}  // namespace
 
 RowRequests::RowRequests(ShardCore* core, Members* members, Objects* objects, Requests* requests,
                          ReadAnswers* answers)
@@ -59,20 +66,26 @@ bool RowRequests::IsColdString(std::string_view name) const {
 void RowRequests::Schedule(ActiveRow& active) {
   active.stage = Stage::kScheduled;
   scheduled_.push_back(&active);
-  if (posted_at_.has_value()) return;
+  if (!posted_at_.has_value()) PostStart();
+}
+
+void RowRequests::PostStart() {
   posted_at_ = core_->Now();
   core_->seam.executor->Post(core_->Guarded([this] { StartScheduled(); }));
 }
 
 void RowRequests::StartScheduled() {
   evaluator_.ReadClock(members_->wall_clock);
-  for (size_t i = 0; i < scheduled_.size() && !core_->failed; ++i) {
-    ActiveRow& active = *scheduled_[i];
+  const CostMeter meter;
+  size_t next = 0;
+  while (next < scheduled_.size() && !core_->failed && meter.spent() < kStartingCostMax) {
+    ActiveRow& active = *scheduled_[next++];
     if (active.stage == Stage::kScheduled && !Start(active)) Promote(active);
     sent_.SendFull();
   }
-  scheduled_.clear();
+  scheduled_.erase(scheduled_.begin(), scheduled_.begin() + static_cast<ptrdiff_t>(next));
   posted_at_.reset();
+  if (!scheduled_.empty()) PostStart();
   sent_.SendAll();
 }
 
@@ -202,7 +215,7 @@ void RowRequests::Receive(NodeId from, const RowMessage& message, DeliverFn deli
     sender_.Answer(from, Bitmap::Kind::kCurrent, bundle,
                    answers_->Receive(from, bundle.number, items_));
   } else if (bundle.ballot.replica == from) {
-    received_.Accept(from, bundle, items_, deliver);
+    received_.Receive(from, bundle, items_, deliver);
   }
 }
 

@@ -48,6 +48,7 @@ class RowRequests final : public RowPath {
 
   bool IsColdString(std::string_view name) const;
   void Schedule(ActiveRow& active);
+  void PostStart();
   void StartScheduled();
   bool Start(ActiveRow& active);
   bool CacheValue(ActiveRow& active, const Row& row);

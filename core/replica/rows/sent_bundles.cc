@@ -18,7 +18,7 @@ constexpr auto kBundleBytes = THRESHOLD(kBundleBytes, size_t{32} << 10);
 
 // Returns a number that names the generation and the start of this replica, as ShardCore::NextRound
 // does for reads. Bit 55 keeps the two kinds apart.
-uint64_t NumberOfAccepts(Incarnation incarnation, uint32_t count) {
+uint64_t NumberOfWrites(Incarnation incarnation, uint32_t count) {
   return (incarnation.value() >> 32) << 56 | uint64_t{1} << 55 |
          (OpeningOf(incarnation) & 0x7F'FFFF) << 32 | count;
 }
@@ -31,6 +31,43 @@ std::vector<BundleItem> ItemsOf(const Bundle& bundle) {
   std::vector<BundleItem> items;
   CHECK(ParseItems(bundle, &items));
   return items;
+}
+
+// Returns whether `previous` is no value, or the skip value of a removed object.
+bool IsUnwrittenRow(const ValueView& previous) {
+  return previous.encoded.empty() || !previous.IsPlain();
+}
+
+inline void AddItem(SentBundle& bundle, ActiveRow& active) {
+  active.stage = ActiveRow::Stage::kBundled;
+  active.item = {&bundle, bundle.rows.size(), 0, 0, Ballot()};
+  bundle.open |= OnlyItem(bundle.rows.size());
+  bundle.rows.push_back(&active);
+  bundle.deadline = std::min(bundle.deadline, active.started.ops.front()->deadline);
+}
+
+inline void AddProposal(SentBundle& bundle, ActiveRow& active, Ballot previous_chosen_at,
+                        std::string_view value, bool is_contested) {
+  AddItem(bundle, active);
+  if (is_contested) bundle.contested |= OnlyItem(active.item.index);
+  AppendAcceptItem(active.name, active.started.entry.Previous(), previous_chosen_at, value,
+                   *bundle.items);
+  active.item.previous_chosen_at = previous_chosen_at;
+  active.item.value_size = value.size();
+  active.item.value_at = bundle.items->size() - value.size();
+}
+
+// Removes the items that are not open, and renumbers the others. REQUIRES: the bundle has not left.
+void DropClosedItems(SentBundle& bundle) {
+  const std::vector<ActiveRow*> rows = std::exchange(bundle.rows, {});
+  const std::string items = std::exchange(*bundle.items, {});
+  const ItemSet contested = std::exchange(bundle.contested, 0);
+  ForEachItem(std::exchange(bundle.open, 0), [&](size_t i) {
+    const ActiveRow::Item item = rows[i]->item;
+    AddProposal(bundle, *rows[i], item.previous_chosen_at,
+                std::string_view(items).substr(item.value_at, item.value_size),
+                (contested & OnlyItem(i)) != 0);
+  });
 }
 
 // Returns whether an Object still waits for answers to this promoted item.
@@ -50,38 +87,93 @@ Ballot SentBundles::BallotFor(const Row& row, const ValueView& previous, const G
       members_->Preferred(row.name) == group.SelfId())
     return FastBallot(group.SelfId());
   const Ballot ballot = BallotOfRow(row.stored, previous.id, group);
+  if (ballot.IsUnanimous() ? Unsent(group, ballot, false) != nullptr : !ballot.IsNone())
+    return ballot;
   // The health of the replicas is judged once for each bundle.
-  const bool suits =
-      !ballot.IsUnanimous() || Unsent(group, ballot) != nullptr || objects_->unanimity.Suits(group);
-  return suits ? ballot : Ballot();
+  const Ballot ordinary = FirstOrdinaryBallot(group);
+  if (Unsent(group, ordinary, /*awaits_disk=*/true) == nullptr) {
+    if (ballot.IsUnanimous() && objects_->unanimity.Suits(group)) return ballot;
+    if (!MayPrepare()) return Ballot();
+  }
+  const bool owns =
+      IsUnwrittenRow(previous) && objects_->OwnerOfFirstEntry(row.name) == group.SelfId();
+  return owns ? FastBallot(group.SelfId()) : ordinary;
+}
+
+bool SentBundles::MayPrepare() const {
+  return core_->seam.store->data_format() >= kDataFormatOfBundledPrepares;
 }
 
 void SentBundles::Propose(ActiveRow& active, const Row& row, Ballot ballot,
                           const ValueView& previous, const ValueView& value) {
   const EntryId version = VersionOf(row.stored);
-  const bool is_first = previous.encoded.empty();
-  SentBundle& bundle = AddItem(active, ballot);
+  const bool is_first = IsUnwrittenRow(previous), is_fast = ballot.round == 0;
+  const bool awaits_disk = is_fast ? TRIGGER(is_first, kFirstEntryInBundle) : ballot.IsOrdinary();
+  SentBundle& bundle = BundleFor(*active.group, ballot, awaits_disk);
+  AddProposal(bundle, active, HasLearned(row.stored) ? row.stored.accepted : Ballot(),
+              value.encoded,
+              /*is_contested=*/!is_first && previous.id.proposer != ballot.replica);
   DECISION(row.name,
            "proposes value {} for entry {} at ballot {}, as item {} of bundle {}; the previous "
            "value is {}",
            value.id, version.Next(), ballot, active.item.index, bundle.message.number, previous.id);
-  if (!ballot.IsUnanimous()) SOMETIMES(kFastPathAsOwner);
-  ++core_->stats.entries_proposed;
-  ++(ballot.IsUnanimous() ? core_->stats.unanimous_proposals : core_->stats.fast_proposals);
+  SOMETIMES_IF(is_fast && is_first, kFastPathAtFirstEntry);
+  SOMETIMES_IF(is_fast && !is_first, kFastPathAsOwner);
+  ShardStats& stats = core_->stats;
+  ++stats.entries_proposed;
+  ++(is_fast                ? stats.fast_proposals
+     : ballot.IsUnanimous() ? stats.unanimous_proposals
+                            : stats.prepares);
   if (ShardObserver* const observer = core_->seam.observer)
     observer->OnBallot(row.name, version.Next(), ballot,
-                       is_first ? nullptr : CopyValue(previous).get());
-  if (!is_first && previous.IsPlain() && previous.id.proposer != ballot.replica)
-    bundle.contested |= OnlyItem(active.item.index);
-  active.item.previous_chosen_at = HasLearned(row.stored) ? row.stored.accepted : Ballot();
-  AppendAcceptItem(row.name, version, active.item.previous_chosen_at, value.encoded, *bundle.items);
-  active.item.value_size = value.encoded.size();
-  active.item.value_at = bundle.items->size() - value.encoded.size();
+                       previous.encoded.empty() ? nullptr : CopyValue(previous).get());
+  if (bundle.message.prepares) return objects_->rows.Promise(row, ballot, /*voted=*/{});
   objects_->rows.Vote(row, VoteOfRow(row.stored, version, ballot, *active.group).value(), value);
 }
 
+// Moves open items to a new bundle: prepares to their accept requests, and accept requests at a
+// unanimous ballot to their prepares. REQUIRES: this replica's records of the items are durable.
+//
+// A bit of a promise says that its sender has voted for nothing, or for the item's own value. So no
+// other value has to be adopted.
+void SentBundles::BeginNextPhase(SentBundle& bundle, ItemSet items) {
+  const Group& group = *bundle.group;
+  const bool prepares = !bundle.message.prepares;
+  const Ballot ballot = prepares ? FirstOrdinaryBallot(group) : bundle.message.ballot;
+  SentBundle& next = NewBundle(group, ballot, /*awaits_disk=*/prepares);
+  const Ballot earlier_vote = next.message.earlier_vote = bundle.message.accepted();
+  bundle.open &= ~items;
+  ForEachItem(items, [&](size_t i) {
+    ActiveRow& active = *bundle.rows[i];
+    const EntryId entry = active.started.entry;
+    const std::string_view encoded = ValueOf(active);
+    AddProposal(next, active, active.item.previous_chosen_at, encoded,
+                (bundle.contested & OnlyItem(i)) != 0);
+    DECISION(active.name, "{} ballot {} for entry {}, and moves to bundle {}",
+             prepares ? "prepares" : "has a quorum of promises of", ballot, entry,
+             next.message.number);
+    const Row row = objects_->rows.Find(active.name, &active.handle);
+    CHECK(IsPendingAt(row.stored, entry.Previous(), {bundle.message.ballot, earlier_vote}));
+    objects_->rows.NoteSynced(row);
+    if (!prepares) {
+      ValueView value;
+      CHECK(ParseValue(encoded, &value));
+      return objects_->rows.Vote(row, {entry, /*previous_is_chosen=*/false, ballot}, value);
+    }
+    ++core_->stats.prepares;
+    if (ShardObserver* const observer = core_->seam.observer) {
+      const RowMemory& memory = *row.stored.memory;
+      observer->OnBallot(row.name, entry, ballot,
+                         memory.cached() ? DecodeValue(memory.value())->get() : nullptr);
+    }
+    objects_->rows.Promise(row, ballot, encoded);
+  });
+  Send(next);
+}
+
 void SentBundles::Read(ActiveRow& active, const Row& row) {
-  SentBundle& bundle = AddItem(active, Ballot());
+  SentBundle& bundle = BundleFor(*active.group, Ballot(), /*awaits_disk=*/false);
+  AddItem(bundle, active);
   DECISION(row.name, "asks whether entry {} is current, as item {} of bundle {}",
            VersionOf(row.stored), active.item.index, bundle.message.number);
   ++core_->stats.quick_reads;
@@ -93,35 +185,36 @@ void SentBundles::Read(ActiveRow& active, const Row& row) {
   AppendReadItem(row.name, VersionOf(row.stored), *bundle.items);
 }
 
-SentBundle* SentBundles::Unsent(const Group& group, Ballot ballot) const {
+SentBundle* SentBundles::Unsent(const Group& group, Ballot ballot, bool awaits_disk) const {
   for (SentBundle* bundle : unsent_) {
-    if (bundle->group == &group && bundle->message.ballot == ballot) return bundle;
+    if (bundle->group == &group && bundle->message.ballot == ballot &&
+        bundle->awaits_disk == awaits_disk)
+      return bundle;
   }
   return nullptr;
 }
 
-SentBundle& SentBundles::AddItem(ActiveRow& active, Ballot ballot) {
-  SentBundle* bundle = Unsent(*active.group, ballot);
-  if (bundle == nullptr) {
-    const uint64_t round = ballot.IsNone()
-                               ? core_->NextRound()
-                               : NumberOfAccepts(active.group->incarnation, ++accept_bundles_);
-    const uint64_t number =
-        MUTATE(kBundleNumberReused, round, by_number_.empty() ? 1 : by_number_.rbegin()->first + 1);
-    bundle = unsent_.emplace_back(&by_number_[number]);
-    auto items = std::make_shared<std::string>();
-    items->reserve(last_bytes_);
-    bundle->items = items.get();
-    bundle->message = {number, ballot, std::move(items)};
-    bundle->group = active.group;
-    bundle->configuration = active.group->configuration;
-    bundle->rows.reserve(kBundleItemsMax);
-  }
-  active.stage = ActiveRow::Stage::kBundled;
-  active.item = {bundle, bundle->rows.size(), 0, 0, Ballot()};
-  bundle->open |= OnlyItem(bundle->rows.size());
-  bundle->rows.push_back(&active);
-  return *bundle;
+SentBundle& SentBundles::BundleFor(const Group& group, Ballot ballot, bool awaits_disk) {
+  SentBundle* const unsent = Unsent(group, ballot, awaits_disk);
+  return unsent != nullptr ? *unsent
+                           : *unsent_.emplace_back(&NewBundle(group, ballot, awaits_disk));
+}
+
+SentBundle& SentBundles::NewBundle(const Group& group, Ballot ballot, bool awaits_disk) {
+  const uint64_t round =
+      ballot.IsNone() ? core_->NextRound() : NumberOfWrites(group.incarnation, ++write_bundles_);
+  const uint64_t number =
+      MUTATE(kBundleNumberReused, round, by_number_.empty() ? 1 : by_number_.rbegin()->first + 1);
+  SentBundle& bundle = by_number_[number];
+  bundle.items = std::make_shared<std::string>();
+  bundle.items->reserve(last_bytes_);
+  bundle.message = {number, ballot, bundle.items, /*prepares=*/awaits_disk && ballot.IsOrdinary()};
+  bundle.awaits_disk = awaits_disk;
+  bundle.group = &group;
+  bundle.configuration = group.configuration;
+  bundle.incarnation = group.incarnation;
+  bundle.rows.reserve(kBundleItemsMax);
+  return bundle;
 }
 
 void SentBundles::SendFull() {
@@ -166,11 +259,11 @@ void SentBundles::Send(SentBundle& bundle) {
           core_->metrics.sync.Record(core_->TimeOfTurn() - began, votes);
           OnDurable(number);
         }));
-    SendTo(bundle, AllOf(group));
+    if (!bundle.awaits_disk) SendTo(bundle, AllOf(group));
   }
-  SetTimer(bundle, bundle.resend_at);
+  SetTimer(bundle, bundle.awaits_disk ? bundle.deadline : bundle.resend_at);
   // A row reads only while it has nothing pending, so this replica confirms all reads at once.
-  if (bundle.message.reads() || PLANTED_BUG(kOwnBitBeforeSync))
+  if (bundle.message.reads() || (PLANTED_BUG(kOwnBitBeforeSync) && !bundle.awaits_disk))
     bundle.answers[group.self] = bundle.open;
   if (bundle.message.reads() && PLANTED_BUG(kReadWithoutMajority))
     std::fill_n(bundle.answers.begin(), group.size, bundle.open);
@@ -178,9 +271,27 @@ void SentBundles::Send(SentBundle& bundle) {
   ForgetIfFinished(bundle);
 }
 
+// The items that were promoted meanwhile are left out, because their Objects send them.
+void SentBundles::SendAfterSync(SentBundle& bundle) {
+  bundle.awaits_disk = false;
+  if (bundle.open == 0) return;
+  if (bundle.open != FirstItems(bundle.rows.size())) DropClosedItems(bundle);
+  if (bundle.message.accepted().IsNone()) {
+    auto prepares = std::make_shared<std::string>();
+    for (const ActiveRow* row : bundle.rows)
+      AppendPrepareItem(row->name, row->started.entry.Previous(), row->item.previous_chosen_at,
+                        *prepares);
+    bundle.message.items = std::move(prepares);
+  }
+  bundle.sent_at = core_->Now();
+  bundle.resend_at = bundle.sent_at + ResendDelay();
+  SendTo(bundle, AllOf(*bundle.group));
+  SetTimer(bundle, bundle.resend_at);
+}
+
 void SentBundles::SendTo(SentBundle& bundle, ReplicaSet replicas) {
   for (ReplicaIndex i = 0; i < bundle.group->size; ++i) {
-    if (!replicas[i] || bundle.asked[i]) continue;
+    if (!replicas[i] || i == bundle.group->self) continue;
     const NodeId node = bundle.group->nodes[i];
     if (bundle.message.reads()) {
       members_->health.detector.ExpectAnswer(node, core_->TimeOfTurn());
@@ -197,6 +308,7 @@ void SentBundles::OnDurable(uint64_t number) {
   const auto found = by_number_.find(number);
   if (found == by_number_.end()) return;
   SentBundle& bundle = found->second;
+  if (bundle.awaits_disk) SendAfterSync(bundle);
   bundle.answers[bundle.group->self] = bundle.open;
   Count(bundle);
   ForgetIfFinished(bundle);
@@ -208,7 +320,9 @@ void SentBundles::Receive(NodeId from, const Bitmap& bitmap, DeliverFn deliver) 
   const auto found = by_number_.find(bitmap.number);
   if (found == by_number_.end()) return;
   SentBundle& bundle = found->second;
-  if (bundle.message.reads() != reads || !bundle.group->Contains(from)) return;
+  if (AnswerKindOf(bundle.message) != bitmap.kind || bundle.awaits_disk ||
+      !bundle.group->Contains(from))
+    return;
   const ItemSet of_objects = bitmap.items & bundle.promoted;
   const ReplicaIndex replica = bundle.group->IndexOf(from);
   bundle.answers[replica] |= bitmap.items;
@@ -225,12 +339,22 @@ void SentBundles::Receive(NodeId from, const Bitmap& bitmap, DeliverFn deliver) 
   ForgetIfFinished(bundle);
 }
 
-// Finishes the open items that have a quorum. It must follow each change of `answers` at once,
+// Advances the open items that have a quorum. It must follow each change of `answers` at once,
 // because an Object can only take over an undecided item.
 void SentBundles::Count(SentBundle& bundle) {
+  const Ballot ballot = bundle.message.ballot;
+  const ItemSet items = ItemsWithQuorum(bundle.answers, bundle.open, ballot, *bundle.group);
+  SOMETIMES_IF(items != 0 && bundle.message.prepares, kBundlePrepared);
+  if (items != 0) bundle.message.prepares ? BeginNextPhase(bundle, items) : Decide(bundle, items);
+  if (ballot.IsUnanimous()) AwaitThirdVote(bundle);
+  ForEachItem(bundle.open, [&](size_t i) {
+    if (BUGGIFY(kLeaveRowPath) && !core_->failed) objects_->Get(std::string(bundle.rows[i]->name));
+  });
+}
+
+void SentBundles::Decide(SentBundle& bundle, ItemSet decided) {
   const Group& group = *bundle.group;
   const Ballot ballot = bundle.message.ballot;
-  const ItemSet decided = ItemsWithQuorum(bundle.answers, bundle.open, ballot, group);
   bundle.open &= ~decided;
   ForEachItem(decided, [&](size_t i) {
     ActiveRow& active = *bundle.rows[i];
@@ -246,67 +370,10 @@ void SentBundles::Count(SentBundle& bundle) {
     }
     decided_(active);
   });
-  if (decided != 0 && !bundle.message.reads()) {
-    objects_->unanimity.OnOwnChosen(group, ballot, bundle.two_voted_at);
-    sender_->OweNotice(group, bundle.message, decided);
-    if ((decided & bundle.contested) != 0) sender_->SendNotices();
-  }
-  if (ballot.IsUnanimous()) AwaitThirdVote(bundle);
-  ForEachItem(bundle.open, [&](size_t i) {
-    if (BUGGIFY(kLeaveRowPath) && !core_->failed) objects_->Get(std::string(bundle.rows[i]->name));
-  });
-}
-
-// --- deadlines
-
-// The requests of an item time out only after its promotion, so that must come well before they are
-// due.
-Duration SentBundles::ResendDelay() const {
-  if (BUGGIFY(kResendAtOnce)) return Microseconds(50);
-  return std::min(core_->options.resend_after, core_->options.request_timeout / 4);
-}
-
-void SentBundles::AwaitThirdVote(SentBundle& bundle) {
-  const Group& group = *bundle.group;
-  ItemSet of_others = 0;
-  for (ReplicaIndex i = 0; i < group.size; ++i)
-    of_others |= i == group.self ? 0 : bundle.answers[i];
-  if (bundle.two_voted_at != Instant() ||
-      (bundle.open & bundle.answers[group.self] & of_others) == 0)
-    return;
-  const Instant now = bundle.two_voted_at = core_->Now();
-  SetTimer(bundle, now + objects_->unanimity.Timeout(now - bundle.sent_at));
-}
-
-void SentBundles::SetTimer(SentBundle& bundle, Instant at) {
-  Executor& executor = *core_->seam.executor;
-  executor.Cancel(bundle.timer);
-  bundle.timer =
-      executor.After(at - core_->Now(), core_->Guarded([this, &bundle] { OnTimer(bundle); }));
-}
-
-void SentBundles::OnTimer(SentBundle& bundle) {
-  const Instant now = core_->Now();
-  if (bundle.open != 0 && bundle.asked != AllOf(*bundle.group)) {
-    SOMETIMES(kBundleHedged);
-    ++core_->stats.resends;
-    SendTo(bundle, AllOf(*bundle.group));
-    bundle.resend_at = now + ResendDelay();
-    return SetTimer(bundle, bundle.resend_at);
-  }
-  ForEachItem(bundle.open, [&](size_t i) {
-    if (core_->failed) return;
-    SOMETIMES(kBundleTimedOut);
-    DECISION(bundle.rows[i]->name, "has no quorum {} after it sent bundle {}", now - bundle.sent_at,
-             bundle.message.number);
-    Object* const object = objects_->Get(std::string(bundle.rows[i]->name));
-    if (object != nullptr && object->protocol.alarm() == Alarm::kThirdVote)
-      objects_->forms.ExpireAlarm(*object);
-  });
-  // An old bundle is freed even if Objects still wait. They get answers to their own resends.
-  if (now - bundle.sent_at > core_->options.request_timeout) bundle.promoted = 0;
-  SetTimer(bundle, now + std::max(now - bundle.sent_at, core_->options.resend_after));
-  ForgetIfFinished(bundle);
+  if (bundle.message.reads()) return;
+  objects_->unanimity.OnOwnChosen(group, ballot, bundle.two_voted_at);
+  sender_->OweNotice(group, bundle.message, decided);
+  if ((decided & bundle.contested) != 0) sender_->SendNotices();
 }
 
 // --- leaving items to Objects
@@ -332,15 +399,14 @@ void SentBundles::HandOver(const ActiveRow& active, Object& object) {
   bundle.open &= ~bit;
   // The row of a read may have turned out to be damaged. Its requests then start again.
   if (object.log().recovering()) return;
-  bundle.promoted |= bit;
+  if (!bundle.awaits_disk) bundle.promoted |= bit;
   if (reads) object.protocol.ResumeRead(bundle.message.number, bundle.asked == AllOf(group));
   objects_->forms.ResendAt(object, bundle.sent_at, bundle.resend_at);
   const BundleItem item{
       object.name, reads ? active.started.entry : active.started.entry.Previous(), {}, {}};
   for (ReplicaIndex i = 0; i < group.size; ++i) {
     if (i == group.self || (bundle.answers[i] & bit) == 0) continue;
-    const Message answer =
-        MessageOfBit(reads ? Bitmap::Kind::kCurrent : Bitmap::Kind::kVoted, bundle.message, item);
+    const Message answer = MessageOfBit(AnswerKindOf(bundle.message), bundle.message, item);
     ProtocolStep step;
     if (reads) {
       object.protocol.Receive(group.nodes[i], std::get<ReadReply>(answer.body), step);

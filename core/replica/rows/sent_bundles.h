@@ -1,6 +1,12 @@
 // The proposer's and the reader's side of bundles. A bundle has one timer and one waiter at the
-// log, but its items are decided one by one. An item without a quorum at the bundle's deadline is
-// promoted: an Object continues it at the same entry, with the same ballot and value.
+// log, but its items are decided one by one. A bundle serves one phase of Paxos, and the items that
+// need another phase move to a new bundle together:
+//
+//   unanimous accept --(the third vote is late)--> prepare --(a quorum promises)--> accept
+//
+// A bundle whose answers are late is sent again. An item that is left behind by most others, or
+// that has waited for long, is promoted: an Object continues it at the same entry, with the same
+// ballot and value.
 //
 // A clear bit means nothing. The replica has handed that item to its general path, whose answer
 // promotes the item here.
@@ -19,21 +25,27 @@ namespace paxosstore {
 
 struct SentBundle {
   Bundle message;
-  std::string* items = nullptr;  // Bundle::items, which grows until the bundle is sent.
+  // The items, encoded as accept requests or read queries. They grow until the bundle is sent.
+  std::shared_ptr<std::string> items;
+  // True while the bundle must not leave, because this replica's own records are not durable. A
+  // restarted replica could otherwise use the ballot of a prepare or of a first entry again.
+  bool awaits_disk = false;
   const Group* group = nullptr;
   ConfigurationId configuration;
+  Incarnation incarnation;
   std::vector<ActiveRow*> rows;  // The row of each item. It is valid while the item is open.
   ItemSet open = 0;              // These items are undecided rows.
   ItemSet promoted = 0;          // Objects may still wait for the answers to these items.
   // Another replica wrote the previous entry of these items, so it is likely to wait for their
   // notice.
   ItemSet contested = 0;
-  AnswerBits answers = {};  // The durable votes, or the confirmations of reads.
+  AnswerBits answers = {};  // The durable promises or votes, or the confirmations of reads.
   std::array<Generation, kReplicasMax> generations = {};  // In which the replicas have answered.
   ReplicaSet asked;                                       // The receivers, and this replica.
   Instant sent_at;
-  Instant two_voted_at;  // When an item first lacked only its third vote; zero if none has.
-  Instant resend_at;     // When the general path would repeat an item's message.
+  Instant two_voted_at;         // When an item first lacked only its third vote; zero if none has.
+  Instant resend_at;            // When the general path would repeat an item's message.
+  Instant deadline{INT64_MAX};  // When the first request of any item times out.
   TimerId timer;
 };
 
@@ -51,7 +63,7 @@ class SentBundles {
   // Returns the ballot at which the quiet `row` should propose now; none if it needs an Object.
   // `previous` is its chosen value.
   Ballot BallotFor(const Row& row, const ValueView& previous, const Group& group) const;
-  // Votes for `value` at the row's next entry, and adds the accept request to a bundle.
+  // Proposes `value` for the row's next entry: adds the prepare or the accept request to a bundle.
   void Propose(ActiveRow& active, const Row& row, Ballot ballot, const ValueView& previous,
                const ValueView& value);
   // Adds the query whether the row's version is current to a bundle.
@@ -61,7 +73,7 @@ class SentBundles {
   // Sends the other bundles. Call it before the task ends.
   void SendAll();
 
-  // Handles votes, or confirmations of reads. A bitmap for an unknown bundle is ignored.
+  // Handles promises, votes, or confirmations of reads. A bitmap for an unknown bundle is ignored.
   void Receive(NodeId from, const Bitmap& bitmap, DeliverFn deliver);
 
   // REQUIRES: the row is an open item.
@@ -76,18 +88,28 @@ class SentBundles {
   void CheckInvariants() const;
 
  private:
-  SentBundle* Unsent(const Group& group, Ballot ballot) const;
-  SentBundle& AddItem(ActiveRow& active, Ballot ballot);
+  bool MayPrepare() const;
+  SentBundle* Unsent(const Group& group, Ballot ballot, bool awaits_disk) const;
+  SentBundle& NewBundle(const Group& group, Ballot ballot, bool awaits_disk);
+  SentBundle& BundleFor(const Group& group, Ballot ballot, bool awaits_disk);
+  void BeginNextPhase(SentBundle& bundle, ItemSet items);
   void Send(SentBundle& bundle);
+  void SendAfterSync(SentBundle& bundle);
   void SendTo(SentBundle& bundle, ReplicaSet replicas);
   void OnDurable(uint64_t number);
   void Count(SentBundle& bundle);
+  void Decide(SentBundle& bundle, ItemSet decided);
+
+  // sent_bundle_timers.cc defines these functions.
+  Duration ResendDelay() const;
   void AwaitThirdVote(SentBundle& bundle);
   void SetTimer(SentBundle& bundle, Instant at);
   void OnTimer(SentBundle& bundle);
+  void FallBack(SentBundle& bundle);
+  bool Resend(SentBundle& bundle);
+
   static std::string_view ValueOf(const ActiveRow& active);
   void ForgetIfFinished(SentBundle& bundle);
-  Duration ResendDelay() const;
 
   ShardCore* core_;
   Members* members_;
@@ -96,7 +118,7 @@ class SentBundles {
   const std::function<void(ActiveRow&)> decided_;
   std::map<uint64_t, SentBundle> by_number_;
   std::vector<SentBundle*> unsent_;
-  uint32_t accept_bundles_ = 0;  // It counts the bundles of accept requests, and may wrap around.
+  uint32_t write_bundles_ = 0;  // It counts the bundles other than reads, and may wrap around.
   size_t last_bytes_ = 0;  // The size of the last bundle, which the next one is likely to have too.
 };
 

@@ -25,7 +25,7 @@ SENT_FIELDS(ReadReply, object, round, chosen, pending, recovering, newer, writin
 SENT_FIELDS(ReadBundle, queries)
 SENT_FIELDS(UnchangedBundle, queries)
 SENT_FIELDS(Bitmap, kind, number, items)
-SENT_FIELDS(Bundle, number, ballot, items)
+SENT_FIELDS(Bundle, number, ballot, items, prepares, earlier_vote)
 SENT_FIELDS(RowMessage, bitmaps, bundle)
 SENT_FIELDS(VersionDigest::Item, object, chosen)
 SENT_FIELDS(VersionDigest, round, after, upto, items, checksums)

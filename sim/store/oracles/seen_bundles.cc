@@ -42,7 +42,8 @@ bool SeenBundles::AppendBits(const Hop& hop, const Bitmap& bitmap, std::vector<M
   // A receiver ignores the commit notice for a bundle that it does not know.
   if (found == bundles_.end()) return is_notice;
   const Bundle& bundle = found->second;
-  if (bundle.reads() != (bitmap.kind == Bitmap::Kind::kCurrent) || !ParseItems(bundle, &items_) ||
+  if (bundle.reads() != (bitmap.kind == Bitmap::Kind::kCurrent) ||
+      bundle.prepares != (bitmap.kind == Bitmap::Kind::kPromised) || !ParseItems(bundle, &items_) ||
       (bitmap.items & ~FirstItems(items_.size())) != 0) {
     return false;
   }
