@@ -7,6 +7,7 @@
 #include "core/base/codec.h"
 #include "core/base/threshold.h"
 #include "core/paxoslog/default_object.h"
+#include "core/wire/forward_items.h"
 #include "core/wire/frame.h"
 #include "core/wire/frequent_messages.h"
 #include "core/wire/message_to_wire.h"
@@ -39,6 +40,9 @@ constexpr size_t kPrefixMax = 1 + 5;
 
 constexpr uint8_t kMessagesTag = WireFormatLite::MakeTag(wire::Packet::kMessagesFieldNumber,
                                                          WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
+
+constexpr uint8_t kForwardBundleTag = WireFormatLite::MakeTag(
+    wire::Packet::kForwardBundlesFieldNumber, WireFormatLite::WIRETYPE_LENGTH_DELIMITED);
 
 uint16_t SpokenUpto(const wire::Hello& hello) {
   return static_cast<uint16_t>(
@@ -166,11 +170,19 @@ void FrameWriter::MakeRoom(size_t size) {
 
 bool FrameWriter::Add(const Message& message) {
   if (!IsInProtocol(message, version_)) return true;
-  if (IsFrequent(message, std::min(kShortBytes.value(), kPieceBytes.value()))) {
+  const size_t short_bytes = std::min(kShortBytes.value(), kPieceBytes.value());
+  if (IsFrequent(message, short_bytes)) {
+    CloseBundle();
     MakeRoom(kShortBytes);
     AppendFrequent(message, frames_);
     return true;
   }
+  if (bundled_ == kBundleItemsMax || bundle_.size() >= short_bytes) CloseBundle();
+  if (version_ >= kProtocolOfForwardBundles && AppendForwardItem(message, short_bytes, bundle_)) {
+    ++bundled_;
+    return true;
+  }
+  CloseBundle();
   // IsFrequent gives the size SIZE_MAX to all other kinds of message.
   (void)CROSSES(kFrequentMessageBytes, IsFrequent(message, SIZE_MAX - 1));
   scratch_->Clear();
@@ -185,6 +197,15 @@ bool FrameWriter::Add(const Message& message) {
   }
   if (size > kScratchKeptMax) scratch_ = std::make_unique<wire::Message>();
   return fits;
+}
+
+// Moves the bundle of forwarded requests and answers, if there is one, into a frame.
+void FrameWriter::CloseBundle() {
+  if (std::exchange(bundled_, 0) == 0) return;
+  MakeRoom(bundle_.size());
+  frames_ += static_cast<char>(kForwardBundleTag);
+  Encoder(&frames_, kVarintBytesMax + bundle_.size()).Bytes(bundle_);
+  bundle_.clear();
 }
 
 void FrameWriter::AddHello(const Hello& hello) {
@@ -249,6 +270,7 @@ void FrameWriter::AddRelay(const RelayMessage& message) {
 void FrameWriter::AddHeartbeat() { AddAlone(wire::Packet()); }
 
 void FrameWriter::AddAlone(const wire::Packet& packet) {
+  CloseBundle();
   Seal();
   Open();
   CHECK(packet.AppendToString(&frames_));
@@ -286,6 +308,7 @@ void FrameWriter::AddPiece() {
 }
 
 void FrameWriter::Take(std::string* out) {
+  CloseBundle();
   Seal();
   if (!long_.empty()) AddPiece();
   out->clear();
@@ -298,9 +321,16 @@ PacketReader::~PacketReader() = default;
 // Decodes the messages at the front of a packet one by one. Returns the rest of the payload,
 // starting at the first field that is not a valid message.
 std::string_view PacketReader::TakeMessages(std::string_view payload, DecodedPacket* packet) {
-  for (Decoder in(payload); in.Varint() == kMessagesTag; payload = in.rest()) {
+  for (Decoder in(payload); !payload.empty(); payload = in.rest()) {
+    const uint64_t tag = in.Varint();
     const std::string_view bytes = in.Bytes();
-    if (!in.ok()) break;
+    if (tag == kForwardBundleTag) {
+      const size_t before = packet->messages.size();
+      if (!DecodeForwardItems(bytes, packet->messages)) break;
+      packet->joined += packet->messages.size() - before - 1;
+      continue;
+    }
+    if (tag != kMessagesTag || !in.ok()) break;
     std::shared_ptr<const Message> message = ReadFrequent(bytes);
     if (message == nullptr) {
       scratch_->Clear();
@@ -319,6 +349,7 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
   packet->sightings.clear();
   packet->messages.clear();
   packet->relay.reset();
+  packet->joined = 0;
   if (payload.size() > kScratchKeptMax) scratch_ = std::make_unique<wire::Packet>();
   payload = TakeMessages(payload, packet);
   if (payload.empty()) return absl::OkStatus();
@@ -353,6 +384,8 @@ absl::Status PacketReader::Decode(std::string_view payload, DecodedPacket* packe
     }
     packet->messages.push_back(*std::move(message));
   }
+  if (!scratch_->forward_bundles().empty())
+    return absl::InvalidArgumentError("malformed bundle of forwarded requests");
   return absl::OkStatus();
 }
 

@@ -99,6 +99,8 @@ class FrameWriter {
   // Encodes `message` for sending. Returns false, and adds nothing, if the message exceeds the
   // maximum frame size. A message that the spoken version does not have is dropped.
   [[nodiscard]] bool Add(const Message& message);
+  // Returns whether the last Add has appended its message to a bundle of earlier ones.
+  bool has_joined() const { return bundled_ > 1; }
   void AddHello(const Hello& hello);
   void AddSightings(const std::vector<Sighting>& sightings);
   void AddRelay(const RelayMessage& message);
@@ -110,7 +112,7 @@ class FrameWriter {
   void Speak(uint16_t version) { version_ = version; }
 
   // Returns the number of encoded bytes that were added and not yet removed by Take.
-  size_t bytes() const { return frames_.size() + long_bytes_; }
+  size_t bytes() const { return frames_.size() + bundle_.size() + long_bytes_; }
   // Moves all buffered frames to `*out`. If a long message is being sent in chunks, its next chunk
   // follows them. The old buffer of `*out` is reused for later frames.
   void Take(std::string* out);
@@ -130,6 +132,7 @@ class FrameWriter {
   void Open();
   void Seal();
   void MakeRoom(size_t size);
+  void CloseBundle();
   void AddLong(size_t size);
   void AddPiece();
 
@@ -137,6 +140,10 @@ class FrameWriter {
   std::string frames_;
   // The offset in `frames_` of the frame to which messages are still being added, or kNone.
   size_t open_at_ = kNone;
+  // The forwarded requests and answers that were added after all that is in `frames_`, and their
+  // number.
+  std::string bundle_;
+  size_t bundled_ = 0;
   std::deque<LongMessage> long_;
   size_t long_bytes_ = 0;
   std::unique_ptr<wire::Message> scratch_;
@@ -147,6 +154,7 @@ struct DecodedPacket {
   std::vector<Sighting> sightings;
   std::vector<std::shared_ptr<const Message>> messages;
   std::optional<RelayMessage> relay;
+  size_t joined = 0;  // The number of `messages` that shared a bundle with the message before.
 };
 
 class PacketReader {

@@ -84,7 +84,7 @@ bool Link::DeliverFrames() {
     if (packet_.hello.has_value()) {
       writer_.Speak(std::min(kProtocolVersion, packet_.hello->speaks_upto));
     }
-    stats_->messages_received += packet_.messages.size();
+    stats_->messages_received += packet_.messages.size() - packet_.joined;
     owner_->OnPacket(*this, packet_);
     if (closed()) return false;
   }
@@ -100,7 +100,7 @@ bool Link::Send(const Message& message, size_t queue_bytes_max) {
     ++stats_->dropped_too_long;
     return false;
   }
-  ++stats_->messages_sent;
+  if (!writer_.has_joined()) ++stats_->messages_sent;
   ScheduleFlush();
   return true;
 }
