@@ -44,10 +44,6 @@ struct WaitSummary {
   // The last time before the request at which a read of its object was repeated, or a piece of a
   // copy was requested. The timer for the next repetition may be long.
   std::optional<Instant> repeated_at;
-  // True if several ballots competed for an entry of the object.
-  bool contended = false;
-  // The longest time for which a promise or a vote on the object waited for the node's disk.
-  Duration slowest_write;
 };
 
 // Measures how long each request waits without a reason.
@@ -73,9 +69,6 @@ class Waits {
   void Drop(uint64_t ticket);
   // Reports a sent message, which may show progress for the requests on its object.
   void OnSend(NodeId from, const Message& message, Instant now);
-  // Reports that a promise or a vote of `node` has changed in its memory, or has become durable.
-  void OnVote(const std::string& object, NodeId node, bool is_durable, Instant now);
-  const WaitSummary& SoFar(uint64_t ticket) const { return waits_.at(ticket).summary; }
   // The number of open requests in the cluster.
   size_t open() const { return waits_.size(); }
   // Returns the last time that any node asked for a further piece of a large transfer (an answer or
@@ -93,7 +86,6 @@ class Waits {
     Instant idle_from;
     uint32_t overtaken = 0;
     WaitSummary summary;
-    std::optional<Instant> writing_since = {};
   };
   struct Activity {
     std::vector<Wait*> open;
@@ -190,18 +182,6 @@ void Waits::OnRead(NodeId from, const ReadQuery& query, Instant now) {
   if (now - sent_at >= timing_.settings->resend_after / 2) object->second.repeated_at = now;
 }
 
-void Waits::OnVote(const std::string& name, NodeId node, bool is_durable, Instant now) {
-  const auto object = objects_.find(name);
-  if (object == objects_.end()) return;
-  for (Wait* wait : object->second.open) {
-    if (wait->node != node) continue;
-    const Instant since = wait->writing_since.value_or(now);
-    wait->writing_since = is_durable ? std::nullopt : std::optional(since);
-    if (is_durable)
-      wait->summary.slowest_write = std::max(wait->summary.slowest_write, now - since);
-  }
-}
-
 void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
   const ShardOptions& settings = *timing_.settings;
   Activity& object = objects_[message.object];
@@ -226,7 +206,6 @@ void Waits::OnPaxos(NodeId from, const PaxosMessage& message, Instant now) {
       std::ranges::count(object.ballots, message.entry, &std::pair<EntryId, Ballot>::first);
   object.ballots.emplace_back(message.entry, ballot);
   if (losses == 0) return OnTurn(object, from, /*entries=*/1, now);
-  for (Wait* wait : object.open) wait->summary.contended = true;
   // Each lost ballot doubles the backoff. From the second loss on, a proposer that had to send a
   // message again backs off for at least as long as it waited for that one.
   Duration backoff = settings.backoff * (int64_t{1} << std::min<int64_t>(losses, 5));
@@ -297,12 +276,6 @@ class NoGap final : public Oracle {
   // A change of members does not justify a gap.
   void OnMembers(NodeId, ShardId shard, const Configuration& members) override;
   void OnSend(const Hop& hop, const Message& message) override;
-  void OnState(NodeId node, const ObjectTrack& object, EntryId, const AcceptorState&) override {
-    waits_.OnVote(object.name, node, /*is_durable=*/false, Now());
-  }
-  void OnDurable(NodeId node, const ObjectTrack& object, const EntryRecord&) override {
-    waits_.OnVote(object.name, node, /*is_durable=*/true, Now());
-  }
   void OnRequest(const ServedCall& call, const Request& request) override;
   void OnResult(const ServedCall& call, const Result& result) override;
   void OnServing(ObservedReplica& self) override { NoteDataFormat(self); }
@@ -442,15 +415,6 @@ constexpr char kBlocks[] = "the request blocks, or is behind one that does";
 constexpr char kPipelined[] = "the request waits for an earlier one of its connection";
 constexpr Exemption kQueuesFull = "the queues may be full";
 constexpr Exemption kNotHealthy = "the node or a majority has a fault, or has just had one";
-
-// Returns a clause for the failure message if the request met proposers that duel although each
-// step outlasts their timers. The clause gives such failures a signature of their own
-// (tools/ci/known).
-std::string DescribeDuel(const WaitSummary& wait, const ShardOptions& settings) {
-  return wait.contended && wait.slowest_write > settings.resend_after
-             ? " while proposers competed and a write to the log outlasted resend_after"
-             : "";
-}
 
 // Returns true if a queue may be full while `requests` are open in the cluster. A forwarded request
 // may be queued several times, and the store queues work of its own for each object.
@@ -767,8 +731,7 @@ void Answers::CheckWait(const Asked& asked, Instant now) {
   const Duration bound = bounds.request + bounds.silence / 4 * entries_ahead;
   if (since >= now || now - since <= bound) return;
   if (MayBeTransferring(no_gap_->waits_, bounds, bounds.request, now)) return;
-  Fail(asked, "has waited for " + ToString(now - since) + " (" + ToString(bound) + " are allowed)" +
-                  DescribeDuel(no_gap_->waits_.SoFar(asked.ticket), settings));
+  Fail(asked, "has waited for " + ToString(now - since) + " (" + ToString(bound) + " are allowed)");
 }
 
 Exemption Answers::FindDisturbance(const Asked& asked) const {
