@@ -85,6 +85,23 @@ TEST_F(LoadPhase, ThroughputSurvivesABurstAndASlowdown) {
   }
 }
 
+TEST(HotKey, NeedsAtMostOnePrepareForAHundredWrites) {
+  Scenario scenario;
+  WorkloadSpec& workload = scenario.workload;
+  workload.clients = 48;
+  workload.objects = 1;
+  workload.tagged_of_ten = 0;
+  workload.sticky = workload.nameless = {1, 1};
+  workload.think = Microseconds(100);
+  workload.mix = {{"incrby", 1}};
+  scenario.fault_time = Milliseconds(200);
+  scenario.grace = scenario.calm_time = Milliseconds(50);
+  const RunReport report = RunScenario(scenario, /*seed=*/1);
+  EXPECT_FALSE(report.failure.has_value());
+  EXPECT_GT(report.shards.delegated, report.shards.writes / 4);
+  EXPECT_LE(report.shards.prepares * 100, report.shards.writes);
+}
+
 TEST_F(LoadPhase, ARequestThatTimesOutHasStarved) {
   scenario_.load = {.expensive = LoadSpec::Expensive::kLoop, .slowness = 2000};
   EXPECT_EQ(FirstFailure(1), kNoStarvationName);
