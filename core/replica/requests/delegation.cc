@@ -58,7 +58,7 @@ bool Delegation::OnChosen(Object& object) {
     return true;
   }
   if (core_->seam.owner_link == nullptr || IsInternalObject(object.name) ||
-      core_->seam.store->data_format() < kDataFormatOfDelegation) {
+      core_->seam.store->data_format() < kDataFormatOfDelegation || PLANTED_BUG(kNeverDelegates)) {
     return false;
   }
   Contention& contention = *object.requests.contention;

@@ -33,6 +33,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kLifeBeginsAtHeardTime", "Expiry.ATimeToLiveIsNotShortenedBySlowHeartbeats"},
         {"kOwnClockDecides", "Expiry.RemovesNothingUntilEnoughClocksAreHeard"},
         {"kExpiredOnlyIfAsked", "Expiry.ThePreferredReplicaRemovesKeysUnasked"},
+        {"kNeverDelegates", "Delegation.ABusyOwnerKeepsItsTurn"},
         {"kTakenBackUnderNewId", "Delegation.TheWriteIsProposedUnderItsIdIfTheOwnerIsSilent"},
         {"kDelegatedWriteRefused", "Delegation.AWriteThatTheOwnerMayExecuteIsNotRefused"},
         {"kDelegatedOutOfOrder", "Delegation.AWriteDoesNotPassAReadOfItsConnection"},
