@@ -6,6 +6,7 @@
 #include "core/base/threshold.h"
 #include "core/model/script/script.h"
 #include "sim/store/clients/resp/audit.h"
+#include "sim/store/clients/resp/database_model.h"
 
 namespace paxosstore::sim::resp {
 namespace {
