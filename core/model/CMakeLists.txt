@@ -15,5 +15,6 @@ paxosstore_library(core_model
     strings/counters.cc strings/lcs.cc strings/strings_read.cc strings/strings_write.cc tables/open_table.cc
     tables/table_codec.cc tables/table_errors.cc tables/table_options.cc tables/table_schema.cc tables/tables_read.cc
     tables/tables_write.cc hashes/hash.cc hashes/hash_scan.cc strings/string_value.cc
+    script/repeated_script.cc
   LINK core_base core_elements absl::btree absl::flat_hash_map absl::status absl::statusor absl::strings Boost::headers
     paxosstore::lua)

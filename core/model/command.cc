@@ -14,6 +14,7 @@
 #include "core/model/number.h"
 #include "core/model/object_dump.h"
 #include "core/model/options.h"
+#include "core/model/script/repeated_script.h"
 #include "core/model/sources.h"
 #include "core/model/streams/stream_options.h"
 
@@ -156,7 +157,8 @@ std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
   static const CommandSpec* const kInternal[] = {
       LookAt("").spec,           ListKeys("", "", 0).spec,  ClearObject("").spec,
       CountKeysOf("").spec,      FieldsFrom("", "").spec,   LevelsOf({}).spec,
-      DumpObject("", 0, 0).spec, FieldsPage("", 0, 0).spec, ConvertHash("").spec};
+      DumpObject("", 0, 0).spec, FieldsPage("", 0, 0).spec, ConvertHash("").spec,
+      &kRepeatedScript};
   for (const CommandSpec* own : kInternal) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);

@@ -12,6 +12,7 @@
 #include "core/model/command_table.h"
 #include "core/model/errors.h"
 #include "core/model/limits.h"
+#include "core/model/script/repeated_script.h"
 #include "net/server/keyless_scripts.h"
 #include "net/server/server_command.h"
 
@@ -44,6 +45,20 @@ std::variant<Transaction::Queued, Reply> Parse(ServerCore& core, std::vector<std
   return Transaction::Queued{std::move(command), {}, {}};
 }
 
+// Replaces the source of the script in `queued` by a reference, if an earlier command has it too.
+void ShareScript(Transaction& transaction, Transaction::Queued& queued) {
+  // A reference to a shorter script would save little.
+  constexpr size_t kSharedScriptBytesMin = 2 << 10;
+  if (queued.data->spec->name != "eval") return;
+  std::string& source = queued.data->args[0];
+  if (source.size() < kSharedScriptBytesMin) return;
+  const auto [first, is_new] = transaction.scripts.try_emplace(source, transaction.data_commands);
+  if (is_new) return;
+  transaction.bytes -= source.size();
+  std::to_string(transaction.data_commands - first->second).swap(source);
+  queued.repeats_script = true;
+}
+
 }  // namespace
 
 Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
@@ -54,11 +69,18 @@ Reply Transaction::Queue(ServerCore& core, std::vector<std::string> argv) {
   if (leaves_database) parsed = Reply::Error("ERR a transaction cannot select another database");
   if (const auto* queued = std::get_if<Queued>(&parsed))
     bytes += BytesOf(queued->reply) - sizeof(Reply);
+  if (auto* queued = std::get_if<Queued>(&parsed);
+      queued != nullptr && queued->data.has_value() && !broken) {
+    if (core.node.data_formats.now >= model::kDataFormatOfRepeatedScripts)
+      ShareScript(*this, *queued);
+    ++data_commands;
+  }
   // The whole transaction applies to one object, so its size is bounded by that of an object.
   if (CROSSES(kTransactionBytes, bytes > 2 * model::kObjectBytesMax))
     parsed = Reply::Error("ERR the transaction is too large");
   if (auto* error = std::get_if<Reply>(&parsed)) {
     broken = true;
+    scripts.clear();
     if (!PLANTED_BUG(kAbortedTransactionRuns)) commands.clear();
     DECISION(kWholeNode, "marks a transaction as broken, and keeps {} commands: {}",
              commands.size(), *error);

@@ -3,6 +3,7 @@
 #define PAXOSSTORE_NET_SERVER_TRANSACTION_H_
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,6 +26,8 @@ struct Transaction {
     std::vector<std::string> argv;
     // The reply of a queued script without keys, which has already run; otherwise unused.
     model::Reply reply;
+    // Whether `data` is an EVAL with the arguments of a repeated script (repeated_script.h).
+    bool repeats_script = false;
   };
 
   // Whether the client has sent MULTI, so that its commands are queued.
@@ -33,6 +36,10 @@ struct Transaction {
   // Whether a command was refused while it was being queued, so that EXEC executes nothing.
   bool broken = false;
   std::vector<Queued> commands;
+  size_t data_commands = 0;
+  // The sources of scripts that later commands may repeat, with their indexes among the data
+  // commands.
+  std::map<std::string, size_t> scripts;
   size_t bytes = 0;  // size of the commands' arguments and replies
   std::vector<SeenKey> watched;
   // All keys that WATCH has named, including those whose read is still in flight.

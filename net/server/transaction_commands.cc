@@ -8,6 +8,7 @@
 #include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/model/reply_budget.h"
+#include "core/model/script/repeated_script.h"
 #include "net/server/command_guards.h"
 #include "net/server/outcome.h"
 #include "net/server/publish.h"
@@ -184,6 +185,7 @@ OptionalReply Exec(ServerCall& call) {
   request.restores = call.client.session().restores;
   for (const Transaction::Queued& queued : transaction.commands) {
     if (queued.data.has_value()) request.commands.push_back(*queued.data);
+    if (queued.repeats_script) request.commands.back().spec = &model::kRepeatedScript;
   }
   // A transaction without data commands still needs a request to compare its watched keys.
   const bool only_compares = request.commands.empty() && !transaction.watched.empty();

@@ -69,6 +69,13 @@ class GreedyClients(RealNodesTest):
         self.assertEqual(self.nodes.ask(2, ("EXISTS", "{m}0"), ("STRLEN", "string")), [0, len(LONG)])
         self.refused("too large", ("MULTI",), *[("EVAL", "return ('x'):rep(1e7)", 0)] * 5)
 
+    def test_a_transaction_counts_a_repeated_script_once(self):
+        self.nodes.await_tokens()
+        up, down = self.replies(*[("SCRIPT", "LOAD", f"return redis.call('{name}', KEYS[1], ARGV[1]) --{LONG}")
+                                  for name in ("INCRBY", "DECRBY")])
+        calls = [("EVALSHA", up, 1, "sum", 3), ("PING",), ("EVALSHA", down, 1, "sum", 2)] * 40
+        self.assertEqual(self.replies(("MULTI",), *calls, ("EXEC",))[-1][-3:], [42, "PONG", 40])
+
     def test_the_object_of_a_refused_transaction_goes_on(self):
         with resp.Client(self.nodes.port, timeout=TIMEOUT) as other:
             other.pipeline([("MULTI",), *[("SETRANGE", f"{{p}}{i}", LAST_BYTE, "x") for i in range(100)]])

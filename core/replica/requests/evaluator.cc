@@ -15,6 +15,7 @@
 #include "core/model/keyspace.h"
 #include "core/model/limits.h"
 #include "core/model/reply.h"
+#include "core/model/script/repeated_script.h"
 
 namespace paxosstore {
 
@@ -173,7 +174,11 @@ bool Evaluator::RunCommands(Op& op, model::ObjectState& state, ElementOverlay& e
       elements.GiveUp();
       break;
     }
-    model::Evaluation evaluation = model::Evaluate(command, state, elements, op.request.object);
+    model::Evaluation evaluation =
+        command.spec == &model::kRepeatedScript
+            ? model::Evaluate(ExpandRepeatedScript(op.request.commands, command), state, elements,
+                              op.request.object)
+            : model::Evaluate(command, state, elements, op.request.object);
     made += evaluation.grown;
     op.key_counts.Add(evaluation.key_counts);
     if (grown != nullptr) *grown += evaluation.grown;
