@@ -7,6 +7,7 @@
 #include "core/base/codec.h"
 #include "core/base/decision.h"
 #include "core/base/place.h"
+#include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
 #include "core/model/element_name.h"
@@ -46,7 +47,8 @@ bool Hash::EraseNamed(std::string_view field) {
   const std::string name = ElementName(entry_->collection, field);
   if (!keys_.elements().Get(name).has_value()) return false;
   SOMETIMES(kUnconvertedFieldWritten);
-  keys_.elements().Delete(name);
+  DECISION(keys_.ObjectOf(key_), "writes the unconverted field {} of hash {}", field, key_);
+  if (!PLANTED_BUG(kUnconvertedFieldStays)) keys_.elements().Delete(name);
   return true;
 }
 

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/cost.h"
 #include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -79,8 +80,9 @@ std::variant<BitRange, Reply> ParseRange(const Command& command, size_t from, si
 // byte's first bit, the byte, and the mask of its bits that lie in the range.
 void ForEachByte(Keyspace& keys, const KeyEntry& string, BitRange range, auto visit) {
   constexpr int64_t kBlock = 64 << 10;
-  for (int64_t bit = range.first / 8 * 8; bit <= range.last;) {
+  for (int64_t bit = range.first / 8 * 8; bit <= range.last && keys.elements().status().ok();) {
     const auto count = static_cast<uint64_t>(std::min((range.last - bit) / 8 + 1, kBlock));
+    Spend(kByteCost, 4 * count);
     for (const char byte :
          ReadString(keys.elements(), string, static_cast<uint64_t>(bit / 8), count)) {
       int mask = 0xff;

@@ -69,7 +69,7 @@ std::string ReadString(ElementOverlay& elements, const KeyEntry& string, uint64_
   count = std::min(count, LengthOf(string) - offset);
   std::string bytes;
   bytes.reserve(count);
-  while (bytes.size() < count) {
+  while (bytes.size() < count && elements.status().ok()) {
     const uint64_t at = offset + bytes.size(), start = StartOfChunkAt(at);
     const uint64_t end = std::min(start + ChunkBytesAt(at), offset + count);
     const std::string chunk = elements.Get(NameOfChunk(string, start)).value_or("");

@@ -27,7 +27,8 @@ inline uint64_t LengthOf(const KeyEntry& string) {
 // Returns whether `entry` is a string that is long enough to be split into chunks.
 bool IsLargeString(const KeyEntry& entry);
 
-// Returns the `count` bytes of `string` from `offset` on, or fewer if the string ends before.
+// Returns the `count` bytes of `string` from `offset` on, or fewer if the string ends before
+// or `elements` fails.
 std::string ReadString(ElementOverlay& elements, const KeyEntry& string, uint64_t offset,
                        uint64_t count);
 // Returns the whole value of `string`.
