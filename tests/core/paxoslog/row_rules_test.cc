@@ -26,6 +26,7 @@ Group RandomGroup() {
   for (uint32_t i = 0; i < group.size; ++i) group.nodes[i] = NodeId(i + 1);
   group.incarnation = Incarnation(2);
   group.configuration = ConfigurationId(1);
+  group.rounds_before = Below(2) * kRoundsOfConfiguration;
   if (group.size == 4 && Below(2) == 0) group.handover = Below(2) == 0 ? 0b1100 : 0b0011;
   return group;
 }
@@ -56,13 +57,33 @@ class BothForms {
   bool Accept() {
     const NodeId from = group_.nodes[1 + Below(group_.size - 1)];
     const ConfigurationId configuration(Below(8) == 0 ? 0 : 1);
-    const Bundle bundle{
-        1, Below(2) == 0 ? FastBallot(from) : UnanimousBallot(from, configuration, Incarnation(1)),
+    const uint32_t kind = Below(3);
+    Bundle bundle{
+        1, kind == 0 ? FastBallot(from) : UnanimousBallot(from, configuration, Incarnation(1)),
         nullptr};
     BundleItem item;
     item.chosen = Below(8) == 0 ? EntryId(Below(5)) : log_.chosen();
     item.value.id = {from, Incarnation(1), ++last_number_};
-    const std::optional<RowVote> vote = VoteOfRow(row(), item.chosen, bundle.ballot, group_);
+    if (kind != 2 && !Vote(from, bundle, item)) return false;
+    if (kind == 2 || (kind == 1 && Below(2) == 0)) {
+      bundle = {2, {1, from}, nullptr, /*prepares=*/true, kind == 1 ? bundle.ballot : Ballot()};
+      if (!MayPromise(row(), item.chosen, bundle.earlier_vote)) return false;
+      WritePromise(bundle.ballot, Receive(from, MessageOfItem(bundle, item)));
+      MaybeAnswer(bundle, item);
+      bundle.prepares = false;
+      RC_ASSERT(Vote(from, bundle, item));
+    }
+    RC_ASSERT(HoldsVote(row(), item.chosen, bundle.ballot));
+    const Effects learned = Receive(from, MessageOfBit(Bitmap::Kind::kChosen, bundle, item));
+    RC_ASSERT(learned.chosen && learned.writes.empty() && learned.sends.empty());
+    NoteChosen(memory_, /*own=*/false);
+    durable_ = {};
+    return true;
+  }
+
+  bool Vote(NodeId from, const Bundle& bundle, const BundleItem& item) {
+    const std::optional<RowVote> vote =
+        VoteOfRow(row(), item.chosen, bundle.ballot, group_, bundle.earlier_vote);
     const Effects accepted = Receive(from, MessageOfItem(bundle, item));
     RC_ASSERT(vote.has_value() ==
               (!accepted.writes.empty() && accepted.writes[0].record.value != nullptr));
@@ -70,33 +91,31 @@ class BothForms {
     RC_ASSERT(accepted.sends.empty());
     Write(*vote, item.value.id, accepted);
     RC_ASSERT(!IsQuiet(row()));
-    if (Below(4) != 0) {
-      const Effects answered = Sync();
-      RC_ASSERT(answered.sends.size() == 1u);
-      ExpectSameMeaning(answered.sends[0].second, MessageOfBit(Bitmap::Kind::kVoted, bundle, item));
-      ComparePromoted();
-    }
-    RC_ASSERT(HoldsVote(row(), item.chosen, bundle.ballot));
-    const Effects learned = Receive(from, MessageOfBit(Bitmap::Kind::kChosen, bundle, item));
-    RC_ASSERT(learned.chosen && learned.writes.empty() && learned.sends.empty());
-    NoteChosen(memory_, /*own=*/false);
+    MaybeAnswer(bundle, item);
     return true;
   }
 
   bool Propose() {
     if (!IsQuiet(row())) return false;
     const ProposalId previous = log_.IsUnwritten() ? ProposalId() : log_.chosen_value()->id;
-    const Bundle bundle{1, BallotOfRow(row(), previous, group_), nullptr};
+    Bundle bundle{1, BallotOfRow(row(), previous, group_), nullptr};
     RC_ASSERT((bundle.ballot == FastBallot(group_.SelfId())) == log_.MayGoFast());
     RC_ASSERT(bundle.ballot.IsUnanimous() == (!log_.MayGoFast() && log_.MayGoUnanimous()));
     BundleItem item{{}, VersionOf(row()), {}, {}};
     item.value.id = {group_.SelfId(), group_.incarnation, ++last_number_};
-    if (bundle.ballot.IsNone()) return WinOnGeneralPath(CopyValue(item.value));
+    proposal_ = CopyValue(item.value);
     Effects proposed;
-    log_.MayGoFast() ? log_.Propose(CopyValue(item.value), proposed)
-                     : log_.ProposeUnanimous(CopyValue(item.value), proposed);
-    ExpectSameMeaning(proposed.sends.at(0).second, MessageOfItem(bundle, item));
-    Write(VoteOfRow(row(), item.chosen, bundle.ballot, group_).value(), item.value.id, proposed);
+    bundle.ballot.IsUnanimous() ? log_.ProposeUnanimous(proposal_, proposed)
+                                : log_.Propose(proposal_, proposed);
+    if (!bundle.ballot.IsNone()) {
+      ExpectSameMeaning(proposed.sends.at(0).second, MessageOfItem(bundle, item));
+      Write(VoteOfRow(row(), item.chosen, bundle.ballot, group_).value(), item.value.id, proposed);
+    }
+    if (bundle.ballot.IsUnanimous() && Below(2) == 0) {
+      Sync();
+      log_.Retry(proposed = {});
+    }
+    if (log_.attempt_ballot().IsOrdinary()) bundle = Prepare(bundle.ballot, item, proposed);
 
     // The other items of the bundle have random votes, which must not matter.
     const ItemSet bit = OnlyItem(Below(kBundleItemsMax));
@@ -115,6 +134,7 @@ class BothForms {
       if (!chosen) ComparePromoted();
     }
     NoteChosen(memory_, /*own=*/true);
+    durable_ = {};
     return true;
   }
 
@@ -129,7 +149,11 @@ class BothForms {
     ObjectLog promoted(
         &group_, memory_.learned ? LogState{VersionOf(row()), store_.pending.value, {}} : store_,
         NodeId());
-    promoted.Resume(HistoryOf(row(), group_.SelfId()));
+    RowHistory history = HistoryOf(row(), group_.SelfId());
+    history.durable = durable_;
+    history.prepared = proposal_;
+    promoted.Resume(history);
+    RC_ASSERT(promoted.MayPropose() == log_.MayPropose());
     promoted.CheckInvariants();
     RC_ASSERT(promoted.chosen() == log_.chosen());
     RC_ASSERT(SameValue(promoted.chosen_value(), log_.chosen_value()));
@@ -158,6 +182,7 @@ class BothForms {
     Effects fx;
     log_.MarkDurable(log_.pending_entry(), store_.pending, fx);
     memory_.unsynced = false;
+    durable_ = {store_.pending.promised, store_.pending.accepted};
     return fx;
   }
 
@@ -172,15 +197,43 @@ class BothForms {
     ComparePromoted();
   }
 
-  // This is how a row comes to own an entry in a group that has no unanimous ballots.
-  bool WinOnGeneralPath(const ValuePtr& value) {
+  void WritePromise(Ballot ballot, const Effects& of_log) {
+    RC_ASSERT(of_log.writes.size() == 1u && of_log.sends.empty());
+    const EntryRecord& record = of_log.writes[0].record;
+    RC_ASSERT(record.kind == EntryRecord::Kind::kPromise && record.promised == ballot);
+    RC_ASSERT(record.entry == VersionOf(row()).Next() &&
+              record.previous_is_chosen == HasLearned(row()));
+    ApplyRecord(record, &store_);
+    NotePromise(memory_, ballot.replica == group_.SelfId());
+    ComparePromoted();
+  }
+
+  // The log's answer also has its view of a prepare, which a bit leaves out.
+  void MaybeAnswer(const Bundle& bundle, const BundleItem& item) {
+    if (Below(4) == 0) return;
+    Effects answered = Sync();
+    RC_ASSERT(answered.sends.size() == 1u);
+    if (bundle.ballot.IsOrdinary()) answered.sends[0].second.view = {};
+    ExpectSameMeaning(answered.sends[0].second, MessageOfBit(AnswerKindOf(bundle), bundle, item));
+    ComparePromoted();
+  }
+
+  // Runs the prepare that the log has `begun`, and returns the bundle of its accept request.
+  Bundle Prepare(Ballot earlier_vote, const BundleItem& item, const Effects& begun) {
+    Bundle bundle{2, FirstOrdinaryBallot(group_), nullptr, /*prepares=*/true, earlier_vote};
+    WritePromise(bundle.ballot, begun);
+    ExpectSameMeaning(Sync().sends.at(0).second, MessageOfItem(bundle, item));
     Effects fx;
-    log_.Propose(value, fx);
-    log_.ReceiveChosen({log_.pending_entry(), Ballot(), value}, fx);
-    for (const Effects::Write& write : fx.writes) ApplyRecord(write.record, &store_);
-    memory_ = RowMemory();
-    memory_.owned = true;
-    return true;
+    AnswerBits answers = {1};
+    for (ReplicaIndex i = 1; ItemsWithQuorum(answers, 1, bundle.ballot, group_) == 0; ++i) {
+      ComparePromoted();
+      answers[i] = 1;
+      fx = Receive(group_.nodes[i], MessageOfBit(Bitmap::Kind::kPromised, bundle, item));
+    }
+    Write(VoteOfRow(row(), item.chosen, bundle.ballot, group_, earlier_vote).value(), item.value.id,
+          fx);
+    bundle.prepares = false;
+    return bundle;
   }
 
   // The log may also name the previous entry, which only helps a replica that is behind.
@@ -193,6 +246,8 @@ class BothForms {
   const Group group_ = RandomGroup();
   LogState store_ = RandomStoredState();
   RowMemory memory_;
+  RowBallots durable_;
+  ValuePtr proposal_;
   ObjectLog log_{&group_, store_, NodeId()};
   uint64_t last_number_ = 10;
 };

@@ -322,9 +322,76 @@ TEST(CodecTest, ABitmapAndABundleShareAMessage) {
   EXPECT_EQ(ToString(*received), "voted in bundle 9: 0 1; bundle 8 of reads: k[5] l[0]");
 }
 
+// Returns 100 forwarded requests and answers, a heartbeat, and one more request.
+std::vector<Message> ManyForwarded() {
+  std::vector<Message> all;
+  for (uint64_t i = 0; i < 50; ++i) {
+    ForwardQuery query;
+    query.round = i;
+    query.request.object = "k";
+    query.request.commands.assign(1 + i % 2, model::LookAt("k"));
+    query.request.commands[0].submission = i;
+    query.request.commands[0].has_blocked = i % 7 == 0;
+    query.request.id = {ClientId(UINT64_MAX), 2, EntryId(3), i % 2 == 0, 4};
+    query.request.forward_id = 5;
+    query.request.delegated = i % 3 == 0;
+    if (i % 5 != 0) query.ticket = {6, 7};
+    all.emplace_back(query);
+    all.emplace_back(
+        ForwardReply{i, {Outcome::kOk, {model::Reply::Bulk("v")}, EntryId(8), {}, false, 9}});
+  }
+  all.emplace_back(Heartbeat{});
+  all.push_back(all.front());
+  return all;
+}
+
+TEST(CodecTest, ForwardedRequestsShareBundlesFromVersion9AndKeepTheirOrder) {
+  const std::vector<Message> sent = ManyForwarded();
+  for (const uint16_t version : {uint16_t{8}, uint16_t{9}}) {
+    FrameWriter writer;
+    writer.Speak(version);
+    size_t joined = 0;
+    for (const Message& message : sent) {
+      ASSERT_TRUE(writer.Add(message));
+      joined += writer.has_joined();
+    }
+    EXPECT_EQ(sent.size() - joined, version == 9 ? 4 : sent.size());
+    DecodedPacket packet;
+    ASSERT_TRUE(PacketReader().Decode(Payloads(Frames(writer)).at(0), &packet).ok());
+    EXPECT_EQ(packet.joined, joined);
+    ASSERT_EQ(packet.messages.size(), sent.size());
+    for (size_t i = 0; i < sent.size(); ++i)
+      EXPECT_TRUE(sim::SameMessage(*packet.messages[i], sent[i])) << i;
+  }
+}
+
+TEST(CodecTest, ATruncatedForwardedItemIsRefused) {
+  for (const size_t i : {0u, 1u, 2u}) {
+    FrameWriter writer;
+    writer.Speak(kProtocolVersion);
+    ASSERT_TRUE(writer.Add(ManyForwarded()[i]));
+    wire::Packet packet;
+    ASSERT_TRUE(packet.ParseFromString(Payloads(Frames(writer)).at(0)));
+    ASSERT_EQ(packet.forward_bundles_size(), 1);
+    while (!packet.forward_bundles(0).empty()) {
+      packet.mutable_forward_bundles(0)->pop_back();
+      EXPECT_EQ(ErrorOf(packet.SerializeAsString()), "malformed bundle of forwarded requests");
+    }
+  }
+}
+
+// A new field must be added to forward_items.cc too, or keep its message out of bundles.
+TEST(CodecTest, ForwardedItemsKnowAllFields) {
+  EXPECT_EQ(wire::ForwardQuery::descriptor()->field_count(), 16);
+  EXPECT_EQ(wire::ForwardQuery::Command::descriptor()->field_count(), 3);
+  EXPECT_EQ(wire::ForwardReply::descriptor()->field_count(), 10);
+}
+
 TEST(CodecTest, MalformedBundlesAndBitmapsAreRefused) {
-  const auto is_refused = [](Ballot ballot, const std::string& items) {
-    const Bundle bundle{1, ballot, std::make_shared<const std::string>(items)};
+  const auto is_refused = [](Ballot ballot, const std::string& items, bool prepares = false,
+                             Ballot earlier_vote = {}) {
+    const Bundle bundle{1, ballot, std::make_shared<const std::string>(items), prepares,
+                        earlier_vote};
     const auto received = ReceivedIn(7, Message(RowMessage{{}, bundle})).value().messages.at(0);
     std::vector<BundleItem> parsed;
     return !ParseItems(std::get<RowMessage>(received->body).bundle.value(), &parsed);
@@ -333,13 +400,17 @@ TEST(CodecTest, MalformedBundlesAndBitmapsAreRefused) {
   EXPECT_TRUE(is_refused(accepts.ballot, ""));
   EXPECT_TRUE(is_refused(accepts.ballot, *accepts.items + "x"));
   EXPECT_TRUE(is_refused(accepts.ballot, *SomeReads().items));
-  EXPECT_TRUE(is_refused({1, NodeId(2)}, *accepts.items));
+  const Ballot unanimous = UnanimousBallot(NodeId(2), ConfigurationId(), Incarnation(1));
+  EXPECT_FALSE(is_refused({1, NodeId(2)}, *accepts.items, /*prepares=*/true, unanimous));
+  EXPECT_TRUE(is_refused({1, NodeId(3)}, *accepts.items, /*prepares=*/true, unanimous));
+  EXPECT_TRUE(is_refused({1, NodeId(2)}, *accepts.items, /*prepares=*/true, FastBallot(NodeId(2))));
+  EXPECT_TRUE(is_refused(FastBallot(NodeId(2)), *accepts.items, /*prepares=*/true, unanimous));
   std::string items;
   for (size_t count = 1; count <= kBundleItemsMax + 1; ++count) {
     AppendReadItem(std::string(750 + count, 'k'), EntryId(), items);
     EXPECT_EQ(is_refused(Ballot(), items), count > kBundleItemsMax) << count;
   }
-  for (const Bitmap::Kind kind : {Bitmap::Kind{0}, Bitmap::Kind{4}})
+  for (const Bitmap::Kind kind : {Bitmap::Kind{0}, Bitmap::Kind{5}})
     EXPECT_FALSE(ReceivedIn(7, Message(RowMessage{{{kind, 1, 1}}, {}})).ok());
 }
 

@@ -61,8 +61,10 @@ class FrequentSamples {
     RowMessage rows;
     rows.bitmaps.resize(Maybe() ? random_() % 100 : random_() % 6);
     for (Bitmap& bitmap : rows.bitmaps)
-      bitmap = {static_cast<Bitmap::Kind>(1 + random_() % 3), Number(), Number()};
-    if (Maybe()) rows.bundle = {Number(), State().accepted, std::make_shared<std::string>(Text())};
+      bitmap = {static_cast<Bitmap::Kind>(1 + random_() % 4), Number(), Number()};
+    if (Maybe())
+      rows.bundle = {Number(), State().accepted, std::make_shared<std::string>(Text()), Maybe(),
+                     State().accepted};
     return rows;
   }
   Message NextBody() {
@@ -135,7 +137,7 @@ TEST(FrequentMessages, HaveNoFieldThatTheShortcutDoesNotKnow) {
   EXPECT_EQ(wire::EntryClaim::descriptor()->field_count(), 2);
   EXPECT_EQ(wire::RowMessage::descriptor()->field_count(), 2);
   EXPECT_EQ(wire::RowMessage::Bitmap::descriptor()->field_count(), 3);
-  EXPECT_EQ(wire::RowMessage::Bundle::descriptor()->field_count(), 3);
+  EXPECT_EQ(wire::RowMessage::Bundle::descriptor()->field_count(), 5);
   EXPECT_EQ(wire::Ballot::descriptor()->field_count(), 2);
   // The shortcut knows the generation and the configuration, and declines excluded objects.
   EXPECT_EQ(wire::Message::descriptor()->field_count(),

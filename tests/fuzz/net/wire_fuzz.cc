@@ -39,8 +39,9 @@ FUZZ_TARGET(net_wire) {
   DecodedPacket packet;
   static_cast<void>(reader.Decode(bytes, &packet));
   AsStream(bytes);
-  for (const Ballot ballot : {Ballot(), FastBallot(NodeId(1))}) {
-    const Bundle bundle{1, ballot, std::make_shared<std::string>(bytes)};
+  for (const Ballot ballot : {Ballot(), FastBallot(NodeId(1)), Ballot{1, NodeId(1)}}) {
+    const Bundle bundle{1, ballot, std::make_shared<std::string>(bytes),
+                        /*prepares=*/ballot.IsOrdinary()};
     std::vector<BundleItem> items;
     if (!ParseItems(bundle, &items)) continue;
     for (const BundleItem& item : items) MessageOfItem(bundle, item);

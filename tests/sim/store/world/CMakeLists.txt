@@ -1,5 +1,5 @@
 paxosstore_test(sim_cluster_test
-  SOURCES cluster_test.cc cold_keys_test.cc lost_memory_test.cc network_verbs_test.cc storage_damage_test.cc
+  SOURCES bundles_test.cc cluster_test.cc cold_keys_test.cc lost_memory_test.cc network_verbs_test.cc storage_damage_test.cc
   LIBRARIES sim_world LABELS scenario)
 paxosstore_test(sim_cluster_bugs_test SOURCES planted_bugs_test.cc LIBRARIES sim_store_run LABELS scenario)
 paxosstore_test(sim_members_test
