@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/decision.h"
+#include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
 #include "core/cluster/members_object.h"
@@ -47,7 +48,8 @@ ObjectForms::TakenRow ObjectForms::TakeRow(std::string_view name) {
     taken.history.unsynced &= !proposal.durable;
     if (row.stored.accepted.IsNone()) taken.history.prepared = *DecodeValue(proposal.value);
   }
-  if (taken.history.unsynced) taken.history.durable = objects_->rows.DurableOf(row);
+  if (TRIGGER(taken.history.unsynced, kEarlierRecordDenied))
+    taken.history.durable = objects_->rows.DurableOf(row);
   SOMETIMES_IF(!taken.history.durable.promised.IsNone(), kPromotedBetweenSyncs);
   DECISION_IF(taken.bundled || taken.state.has_value(), name,
               "promotes the row at entry {} (waits for a sync: {}; it is in a bundle: {})",

@@ -260,6 +260,7 @@ void SentBundles::Send(SentBundle& bundle) {
           OnDurable(number);
         }));
     if (!bundle.awaits_disk) SendTo(bundle, AllOf(group));
+    if (bundle.message.prepares && PLANTED_BUG(kPreparesLeaveUnsynced)) SendAfterSync(bundle);
   }
   SetTimer(bundle, bundle.awaits_disk ? bundle.deadline : bundle.resend_at);
   // A row reads only while it has nothing pending, so this replica confirms all reads at once.
