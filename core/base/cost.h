@@ -29,6 +29,8 @@ inline constexpr paxsim::Duration kByteCost = paxsim::Nanoseconds(1);
 // The costs of reading and of writing one element of a collection, without its bytes.
 inline constexpr paxsim::Duration kElementReadCost = paxsim::Nanoseconds(1'000);
 inline constexpr paxsim::Duration kElementWriteCost = paxsim::Nanoseconds(1'000);
+// The cost of copying or comparing one element in memory.
+inline constexpr paxsim::Duration kElementCopyCost = paxsim::Nanoseconds(50);
 // The cost of one instruction of a Lua script.
 inline constexpr paxsim::Duration kScriptStepCost = paxsim::Nanoseconds(5);
 // The cost of the server's side of one TLS handshake.

@@ -31,22 +31,28 @@ struct LentStack {
 
 class FiberStack {
  public:
-  FiberStack() : bytes_(new char[kStackBytes]) { std::fill_n(bytes_.get(), kMarkBytes, kMark); }
+  explicit FiberStack(size_t size) : bytes_(new char[size]), size_(size) {
+    std::fill_n(bytes_.get(), kMarkBytes, kMark);
+  }
 
   char* begin() const { return bytes_.get(); }
+  size_t size() const { return size_; }
   bool IsWhole() const {
     return std::all_of(begin(), begin() + kMarkBytes, [](char c) { return c == kMark; });
   }
 
  private:
   std::unique_ptr<char[]> bytes_;
+  const size_t size_;
 };
+
+FiberStackPtr NewFiberStack(size_t bytes) { return std::make_shared<FiberStack>(bytes); }
 
 class Fiber::StackSwitch {
  public:
 #if defined(__SANITIZE_ADDRESS__)
-  explicit StackSwitch(const char* stack) : stack_(stack) {}
-  void Entering() { __sanitizer_start_switch_fiber(&outer_fake_, stack_, kStackBytes); }
+  explicit StackSwitch(const FiberStack* stack) : stack_(stack) {}
+  void Entering() { __sanitizer_start_switch_fiber(&outer_fake_, stack_->begin(), stack_->size()); }
   void Entered() { __sanitizer_finish_switch_fiber(inner_fake_, &outer_, &outer_bytes_); }
   void Leaving(bool for_good) {
     __sanitizer_start_switch_fiber(for_good ? nullptr : &inner_fake_, outer_, outer_bytes_);
@@ -54,13 +60,13 @@ class Fiber::StackSwitch {
   void Left() { __sanitizer_finish_switch_fiber(outer_fake_, nullptr, nullptr); }
 
  private:
-  const char* stack_;
+  const FiberStack* stack_;
   const void* outer_ = nullptr;
   size_t outer_bytes_ = 0;
   void* inner_fake_ = nullptr;
   void* outer_fake_ = nullptr;
 #elif defined(__SANITIZE_THREAD__)
-  explicit StackSwitch(const char*) : inner_(__tsan_create_fiber(0)) {}
+  explicit StackSwitch(const FiberStack*) : inner_(__tsan_create_fiber(0)) {}
   ~StackSwitch() { __tsan_destroy_fiber(inner_); }
   // The sanitizer keeps a call stack for each fiber, so no function may be entered on one and
   // return on another. Both switches are therefore inlined into Resume.
@@ -76,7 +82,7 @@ class Fiber::StackSwitch {
   void* inner_;
   void* outer_ = nullptr;
 #else
-  explicit StackSwitch(const char*) {}
+  explicit StackSwitch(const FiberStack*) {}
   void Entering() {}
   void Entered() {}
   void Leaving(bool) {}
@@ -86,11 +92,11 @@ class Fiber::StackSwitch {
 
 Fiber::Fiber(FiberStackPtr stack, absl::AnyInvocable<void() &&> work)
     : work_(std::move(work)),
-      stack_(stack == nullptr ? std::make_shared<FiberStack>() : std::move(stack)),
-      switch_(std::make_unique<StackSwitch>(stack_->begin())) {
+      stack_(stack == nullptr ? NewFiberStack(kStackBytes) : std::move(stack)),
+      switch_(std::make_unique<StackSwitch>(stack_.get())) {
   boost::context::stack_context context;
-  context.sp = stack_->begin() + kStackBytes;
-  context.size = kStackBytes;
+  context.sp = stack_->begin() + stack_->size();
+  context.size = stack_->size();
   inside_ = boost::context::fiber(std::allocator_arg,
                                   boost::context::preallocated(context.sp, context.size, context),
                                   LentStack(), [this](boost::context::fiber&& outside) {
@@ -123,7 +129,7 @@ void Fiber::Abandon() {
   std::construct_at(&inside_);
   std::construct_at(&outside_);
 #ifdef __SANITIZE_ADDRESS__
-  __asan_unpoison_memory_region(stack_->begin(), kStackBytes);
+  __asan_unpoison_memory_region(stack_->begin(), stack_->size());
 #endif
   done_ = true;
 }

@@ -15,6 +15,8 @@ namespace paxsim {
 // The memory for a fiber's stack. It can be reused by another fiber once the first has finished.
 class FiberStack;
 using FiberStackPtr = std::shared_ptr<FiberStack>;
+// Allocates a stack for a function that needs more than the default of 1 MiB.
+FiberStackPtr NewFiberStack(size_t bytes);
 
 class Fiber {
  public:
