@@ -57,6 +57,9 @@ class DoubleBufferedEngine final : public StorageEngine {
                                    const ElementBatch& batch) override {
     return base_->Apply(Front(object), entry, batch);
   }
+  void Stage(const std::string& object, EntryId entry, ElementBatch& batch) override {
+    base_->Stage(std::string(Front(object)), entry, batch);
+  }
   [[nodiscard]] absl::StatusOr<bool> Get(std::string_view object, std::string_view name,
                                          std::string* value) const override {
     return base_->Get(Front(object), name, value);

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "core/base/codec.h"
+#include "core/base/cost.h"
+#include "core/base/slices.h"
 
 // An ElementBatch is encoded as follows:
 //   varint  format, 1
@@ -39,6 +41,16 @@ uint64_t BytesOf(const ElementBatch& batch) {
   return bytes;
 }
 
+void SpendOnCopy(size_t bytes) {
+  Spend(kElementCopyCost + kByteCost * static_cast<int64_t>(bytes / 4));
+  KeepWorking();
+}
+
+uint64_t CountOps(std::string_view encoded) {
+  // The two varints before the count have one byte each.
+  return encoded.size() > 2 ? Decoder(encoded.substr(2)).Varint() : 0;
+}
+
 std::string Encode(const ElementBatch& batch) {
   std::string out;
   if (batch.empty()) return out;
@@ -46,6 +58,7 @@ std::string Encode(const ElementBatch& batch) {
   PutVarint(out, batch.clear ? 1 : 0);
   PutVarint(out, batch.ops.size());
   for (const ElementOp& op : batch.ops) {
+    SpendOnCopy(op.name.size() + op.value.size());
     PutVarint(out, static_cast<uint64_t>(op.kind));
     PutBytes(out, op.name);
     if (op.kind != ElementOp::Kind::kDelete) PutBytes(out, op.value);
@@ -80,6 +93,7 @@ absl::StatusOr<ElementBatch> DecodeElementBatch(std::string_view bytes) {
   for (uint64_t i = 0; i < count; ++i) {
     ElementOp op;
     if (!DecodeOp(in, op)) return Malformed();
+    SpendOnCopy(op.name.size() + op.value.size());
     batch.ops.push_back(std::move(op));
   }
   if (!in.Finished() || batch.empty()) return Malformed();

@@ -8,6 +8,7 @@
 #define PAXOSSTORE_CORE_ELEMENTS_ELEMENT_BATCH_H_
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,15 +31,28 @@ struct ElementOp {
   friend bool operator==(const ElementOp&, const ElementOp&) = default;
 };
 
+// The result of StorageEngine::Stage. Only the engine that has made it knows its content.
+struct StagedBatch {
+  virtual ~StagedBatch() = default;
+};
+
 struct ElementBatch {
   bool clear = false;          // whether to delete all elements of the object before `ops`
   std::vector<ElementOp> ops;  // the operations, which are applied in order
+  // If this is set, the batch must not change any more. It is not encoded.
+  std::shared_ptr<StagedBatch> staged = {};
   bool empty() const { return !clear && ops.empty(); }
   friend bool operator==(const ElementBatch&, const ElementBatch&) = default;
 };
 
 // Returns the total size of the names and values in `batch`.
 uint64_t BytesOf(const ElementBatch& batch);
+
+// Declares the cost of copying an operation with `bytes` bytes. A SlicedTask may pause in this
+// call, and so in the encoding and decoding of a batch.
+void SpendOnCopy(size_t bytes);
+// Returns the number of operations in an encoded batch, without decoding them.
+uint64_t CountOps(std::string_view encoded);
 
 // Serializes `batch`. An empty batch is encoded as the empty string.
 std::string Encode(const ElementBatch& batch);

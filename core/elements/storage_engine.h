@@ -95,6 +95,10 @@ class StorageEngine {
   // progress and keeps what was imported. REQUIRES: entry > Applied(object).
   [[nodiscard]] virtual absl::Status Apply(std::string_view object, EntryId entry,
                                            const ElementBatch& batch) = 0;
+  // Does most of the work of Apply in advance, and attaches the result to `batch`. It changes
+  // nothing in the engine, and may pause in a SlicedTask (core/base/slices.h). Apply ignores the
+  // result if the object has changed since this call began. An engine need not implement it.
+  virtual void Stage(const std::string& /*object*/, EntryId /*entry*/, ElementBatch& /*batch*/) {}
   // Deletes all data of the object, including an import in progress. Applied(object) is then 0.
   [[nodiscard]] virtual absl::Status Drop(std::string_view object) = 0;
 

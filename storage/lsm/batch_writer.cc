@@ -1,12 +1,16 @@
 #include "storage/lsm/batch_writer.h"
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "absl/container/btree_map.h"
+#include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore::storage::lsm {
@@ -15,12 +19,27 @@ namespace {
 // An empty end is beyond every name.
 bool Before(std::string_view name, std::string_view to) { return to.empty() || name < to; }
 
+// Identifies the content of an object: its applied entry, last clearing, and import progress.
+using ContentId = std::tuple<EntryId, BatchSeq, std::string>;
+ContentId ContentIdOf(const DirectoryEntry* state) {
+  if (state == nullptr) return {};
+  return {state->meta.applied, state->meta.cleared, state->meta.progress};
+}
+
 }  // namespace
 
 // Ranges happen first, then the points.
 struct BatchWriter::Effects {
   absl::btree_map<std::string, std::optional<std::string_view>, std::less<>> points;
   std::vector<std::pair<std::string_view, std::string_view>> ranges;
+};
+
+struct BatchWriter::Staged : StagedBatch {
+  std::string object;
+  ContentId before;
+  Effects effects;  // Only the ranges are left here. The points are in `memtable`.
+  std::shared_ptr<MemTable> memtable = std::make_shared<MemTable>();
+  uint64_t applied_bytes = 0;
 };
 
 // The object's range deletions stay until the clearing is durable: a crash may undo it.
@@ -46,12 +65,50 @@ void BatchWriter::NoteWideDeletion(std::string_view object) {
 void BatchWriter::Apply(std::string_view object, EntryId entry, const ElementBatch& batch) {
   const DirectoryEntry* before = core_->objects.Find(object);
   const bool bare = before == nullptr || batch.clear;
-  const Effects effects = EffectsOf(object, batch, bare);
-  DirectoryEntry& state = Begin(object, batch.clear);
+  Commit(object, entry, batch.clear, before, EffectsOf(object, batch, bare));
+}
+
+void BatchWriter::Stage(std::string_view object, EntryId entry, ElementBatch& batch) {
+  const auto staged = std::make_shared<Staged>();
+  staged->object = object;
+  staged->before = ContentIdOf(core_->objects.Find(object));
+  const bool bare = core_->objects.Find(object) == nullptr || batch.clear;
+  staged->effects = EffectsOf(object, batch, bare);
+  const std::string prefix = ObjectPrefix(object);
+  for (const auto& [name, value] : std::exchange(staged->effects.points, {})) {
+    if (bare && !value.has_value()) continue;
+    const RecordView record{BatchSeq(), entry, !value.has_value(), value.value_or("")};
+    staged->memtable->Add(Family::kElements, prefix + name, record);
+    staged->applied_bytes += name.size() + record.value.size();
+    Spend(kElementWriteCost);
+    Spend(kByteCost, name.size() + record.value.size());
+    if (!KeepWorking()) return;
+  }
+  batch.staged = staged;
+}
+
+bool BatchWriter::ApplyStaged(std::string_view object, EntryId entry, const ElementBatch& batch) {
+  const DirectoryEntry* before = core_->objects.Find(object);
+  auto& staged = static_cast<Staged&>(*batch.staged);
+  if (staged.object != object || staged.before != ContentIdOf(before)) return false;
+  core_->Rotate();
+  core_->memtable = std::move(staged.memtable);
+  Commit(object, entry, batch.clear, before, staged.effects);
+  core_->memtable->Number(core_->last);
+  core_->counted.applied_bytes += staged.applied_bytes;
+  return true;
+}
+
+// Writes `effects` as a new batch. `before` is the object's directory entry, or null if it has
+// none.
+void BatchWriter::Commit(std::string_view object, EntryId entry, bool clear,
+                         const DirectoryEntry* before, const Effects& effects) {
+  const bool bare = before == nullptr || clear;
+  DirectoryEntry& state = Begin(object, clear);
   ObjectMeta& meta = state.meta;
   // What an image does not show, and what went at once, was deleted nobody knows when.
   const bool begins_log = before == nullptr && entry == EntryId(1);
-  const bool unknown = (meta.applied == EntryId() && !begins_log) || batch.clear;
+  const bool unknown = (meta.applied == EntryId() && !begins_log) || clear;
   if (unknown || !effects.ranges.empty()) meta.known_since = entry;
   const uint64_t kept = core_->options.changes_kept;
   if (CROSSES(kLsmChanges, entry.value() > kept)) {
@@ -124,6 +181,7 @@ BatchWriter::Effects BatchWriter::EffectsOf(std::string_view object, const Eleme
   Effects effects;
   // The names of one entry are in ascending order, so the hint usually saves a search.
   for (const ElementOp& op : batch.ops) {
+    SpendOnCopy(op.name.size());
     if (op.kind == ElementOp::Kind::kPut) {
       effects.points.insert_or_assign(effects.points.end(), op.name, op.value);
     } else if (op.kind == ElementOp::Kind::kDelete) {
@@ -145,10 +203,13 @@ BatchWriter::Effects BatchWriter::EffectsOf(std::string_view object, const Eleme
 // as long as reading that many. The cursor is raw, so that it does not search the removed elements
 // behind the range for a live one.
 void BatchWriter::DeleteRange(std::string_view object, const ElementOp& op, Effects& effects) {
-  const Snapshot snapshot(core_->SnapshotOf(object, *core_->objects.Find(object)));
+  const DirectoryEntry* const state = core_->objects.Find(object);
+  if (state == nullptr) return;  // The object was dropped while Stage paused.
+  const Snapshot snapshot(core_->SnapshotOf(object, *state));
   const std::unique_ptr<ElementCursor> cursor = snapshot.NewRawCursor();
   std::vector<std::string> names;
   for (cursor->Seek(op.name); cursor->Valid() && Before(cursor->name(), op.value); cursor->Next()) {
+    Spend(kElementReadCost);
     if (cursor->removed()) continue;
     if (CROSSES(kLsmDeleted, names.size() == core_->options.range_deletes_max)) {
       effects.ranges.emplace_back(op.name, op.value);

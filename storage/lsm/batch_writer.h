@@ -14,6 +14,11 @@ class BatchWriter {
   explicit BatchWriter(Core* core) : core_(core) {}
 
   void Apply(std::string_view object, EntryId entry, const ElementBatch& batch);
+  // Writes the elements of `batch` into a memtable of their own, which it attaches to the batch.
+  void Stage(std::string_view object, EntryId entry, ElementBatch& batch);
+  // Applies a batch by freezing the current memtable and continuing with the attached one. Returns
+  // false, and does nothing, if the object has changed since Stage began.
+  bool ApplyStaged(std::string_view object, EntryId entry, const ElementBatch& batch);
   void Import(std::string_view object, const ElementBatch& piece, std::string_view progress);
   void Drop(std::string_view object);
   // Writes the object's state in memory again, because its record on the disk may be lost.
@@ -24,6 +29,9 @@ class BatchWriter {
  private:
   // The effects of a batch.
   struct Effects;
+  struct Staged;
+  void Commit(std::string_view object, EntryId entry, bool clear, const DirectoryEntry* before,
+              const Effects& effects);
   // Begins a batch. If the object is new or cleared, no older record counts from then on.
   DirectoryEntry& Begin(std::string_view object, bool clear);
   Effects EffectsOf(std::string_view object, const ElementBatch& batch, bool bare);

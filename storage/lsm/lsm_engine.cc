@@ -158,10 +158,19 @@ EntryId LsmEngine::Applied(std::string_view object) const {
 absl::Status LsmEngine::Apply(std::string_view object, EntryId entry, const ElementBatch& batch) {
   RETURN_IF_ERROR(impl_->core.error);
   CHECK(entry > Applied(object));
+  if (batch.staged != nullptr && impl_->writer.ApplyStaged(object, entry, batch)) {
+    impl_->flusher.StartSoon();
+    impl_->AfterWrite(impl_->core.memtable->bytes());
+    return absl::OkStatus();
+  }
   const uint64_t before = impl_->core.memtable->bytes();
   impl_->writer.Apply(object, entry, batch);
   impl_->AfterWrite(impl_->core.memtable->bytes() - before);
   return absl::OkStatus();
+}
+
+void LsmEngine::Stage(const std::string& object, EntryId entry, ElementBatch& batch) {
+  impl_->writer.Stage(object, entry, batch);
 }
 
 absl::Status LsmEngine::Import(std::string_view object, const ElementBatch& piece,

@@ -38,8 +38,13 @@ void MemTable::Add(Family family, std::string_view key, const RecordView& record
   version->record = record;
   version->record.value = Keep(record.value);
   version->older = std::exchange(it->second, version);
+  if (record.seq == BatchSeq()) unnumbered_.push_back(version);
   bytes_ += sizeof(Version) + record.value.size();
   if (family == Family::kElements) data_bytes_ += key.size() + record.value.size();
+}
+
+void MemTable::Number(BatchSeq seq) {
+  for (Version* version : std::exchange(unnumbered_, {})) version->record.seq = seq;
 }
 
 const MemTable::Version* MemTable::Find(const Version* newest, BatchSeq upto) {

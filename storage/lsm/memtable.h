@@ -11,6 +11,7 @@
 #include <memory>
 #include <memory_resource>
 #include <string_view>
+#include <vector>
 
 #include "storage/lsm/key.h"
 #include "storage/lsm/record.h"
@@ -25,6 +26,8 @@ class MemTable {
 
   // Add batches in the order of their numbers. A batch has each key at most once.
   void Add(Family family, std::string_view key, const RecordView& record);
+  // Gives the batch number `seq` to the records that were added with the number 0.
+  void Number(BatchSeq seq);
 
   // The newest version from a batch up to `upto`; false if there is none.
   bool Get(Family family, std::string_view key, BatchSeq upto, RecordView& record) const;
@@ -49,6 +52,7 @@ class MemTable {
 
   std::pmr::monotonic_buffer_resource arena_;
   std::array<Map*, kFamilies> maps_;  // in the arena; never destroyed
+  std::vector<Version*> unnumbered_;
   BatchSeq last_;
   uint64_t bytes_ = 0;
   uint64_t data_bytes_ = 0;
