@@ -7,6 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/elements/removed_run.h"
 
 namespace paxosstore {
@@ -102,6 +103,11 @@ bool ElementOverlay::Failed(const absl::Status& status) {
   return !status.ok();
 }
 
+inline bool ElementOverlay::ContinueIf(bool may_continue) {
+  if (!may_continue && status_.ok()) Fail(absl::ResourceExhaustedError("the work was aborted"));
+  return may_continue;
+}
+
 bool ElementOverlay::Count(std::string_view value) {
   Spend(kByteCost, value.size());
   constexpr size_t kLargeBytes = 512;
@@ -112,14 +118,12 @@ bool ElementOverlay::Count(std::string_view value) {
     return true;
   }
   left_ = every_;
-  const bool on = pace_ != nullptr && pace_->ReadOn();
-  if (!on) Fail(absl::ResourceExhaustedError("the read is too large to be done at once"));
-  return on;
+  return ContinueIf(EndSlice());
 }
 
 std::optional<std::string> ElementOverlay::Get(std::string_view name) {
   Spend(kElementReadCost);
-  if (!status_.ok()) return std::nullopt;
+  if (!status_.ok() || !ContinueIf(KeepWorking())) return std::nullopt;
   if (auto it = changes_.find(name); it != changes_.end()) return it->second;
   if (beneath() == nullptr || ranges_.Find(name) != nullptr) return std::nullopt;
   std::string value;
@@ -131,6 +135,7 @@ std::optional<std::string> ElementOverlay::Get(std::string_view name) {
 void ElementOverlay::Put(std::string_view name, std::string value) {
   Spend(kElementWriteCost + kByteCost * std::ssize(value));
   if (grown_ > grown_max_) return GiveUp();
+  if (!ContinueIf(KeepWorking())) return;
   Save(name);
   empty_.Remove(name);
   const auto [change, is_new] = changes_.try_emplace(std::string(name));
@@ -141,6 +146,7 @@ void ElementOverlay::Put(std::string_view name, std::string value) {
 }
 
 void ElementOverlay::Delete(std::string_view name) {
+  if (!ContinueIf(KeepWorking())) return;
   Spend(kElementWriteCost);
   Save(name);
   if (beneath() != nullptr && ranges_.Find(name) == nullptr) {
@@ -152,6 +158,8 @@ void ElementOverlay::Delete(std::string_view name) {
 
 void ElementOverlay::DeleteRange(std::string_view from, std::string_view to) {
   if (!IsBeforeEnd(from, to)) return;
+  Spend(kElementWriteCost);
+  if (!ContinueIf(KeepWorking())) return;
   const auto first = changes_.lower_bound(from);
   const auto last = to.empty() ? changes_.end() : changes_.lower_bound(to);
   if (savepoint_.has_value()) {
@@ -187,7 +195,7 @@ void ElementOverlay::ScanPart(std::string_view from, std::string_view to, bool b
         return skip_to == nullptr;
       }
       run.End();
-      return visit(name, *value) && Count(*value);
+      return visit(name, *value) && Count(*value) && ContinueIf(KeepWorking());
     };
     Below below(beneath(), ranges_, {from, to, back});
     const auto begin = changes_.lower_bound(from);
@@ -233,10 +241,12 @@ void ElementOverlay::RollBack() {
 ElementBatch ElementOverlay::Batch() const {
   ElementBatch batch;
   batch.clear = cleared_;
+  batch.ops.reserve(ranges_.all().size() + changes_.size());
   for (const auto& [from, to] : ranges_.all()) {
     batch.ops.push_back({ElementOp::Kind::kDeleteRange, from, to});
   }
   for (const auto& [name, value] : changes_) {
+    SpendOnCopy(name.size() + (value.has_value() ? value->size() : 0));
     batch.ops.push_back(value.has_value() ? ElementOp{ElementOp::Kind::kPut, name, *value}
                                           : ElementOp{ElementOp::Kind::kDelete, name, {}});
   }

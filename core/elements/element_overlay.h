@@ -23,17 +23,6 @@
 
 namespace paxosstore {
 
-// A callback that the overlay invokes periodically during a long read, to ask whether the read may
-// continue.
-class ReadPace {
- public:
-  // Returns false if the read must stop.
-  virtual bool ReadOn() = 0;
-
- protected:
-  ~ReadPace() = default;
-};
-
 class ElementOverlay {
  public:
   // Creates an empty overlay with no stored elements underneath it.
@@ -57,14 +46,15 @@ class ElementOverlay {
   // Returns whether the overlay has failed because the commands produced too much data (GiveUp).
   bool gave_up() const { return absl::IsOutOfRange(status_); }
 
-  // Makes the overlay call `pace` each time it has read about `every` elements (a large one counts
-  // as several). If `pace` returns false or is null, the read fails with ResourceExhausted. If
-  // `every` is 0, reads are unlimited.
-  void SetPace(uint32_t every, ReadPace* pace) {
-    pace_ = pace;
-    every_ = left_ = every;
+  // Makes the overlay call EndSlice (core/base/slices.h) each time it has read about `every`
+  // elements, or never if `every` is 0. A large element counts as several.
+  void SetPace(uint32_t every) { every_ = left_ = every; }
+  // Replaces the base by `base`, which must hold the same elements.
+  void Rebase(const ElementView* base) {
+    if (base_ != nullptr) base_ = base;
   }
 
+  // All reads and writes call KeepWorking, and fail with ResourceExhausted if it returns false.
   std::optional<std::string> Get(std::string_view name);
   void Put(std::string_view name, std::string value);
   void Delete(std::string_view name);
@@ -120,14 +110,15 @@ class ElementOverlay {
   // has deleted them all.
   const ElementView* beneath() const { return cleared_ ? nullptr : base_; }
   bool Failed(const absl::Status& status);
-  // Counts one element as read, and calls the ReadPace callback when that is due (see SetPace).
+  // Makes the overlay fail unless `may_continue` is true. Returns `may_continue`.
+  bool ContinueIf(bool may_continue);
+  // Counts one element as read, and ends the slice when that is due (see SetPace).
   // Returns false if the read must stop.
   bool Count(std::string_view value);
   void ScanPart(std::string_view from, std::string_view to, bool back, Visit visit);
 
   const ElementView* base_ = nullptr;
   absl::Status status_;
-  ReadPace* pace_ = nullptr;
   uint32_t every_ = 0, left_ = 0;
   uint64_t grown_ = 0, grown_max_ = UINT64_MAX;
   bool cleared_ = false;  // whether the overlay has deleted all elements of `base_`

@@ -1,6 +1,7 @@
 #include "core/forward/forwarded_request.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/check.h"
 #include "core/base/decision.h"
@@ -43,6 +44,12 @@ void ForwardedRequest::Restart() {
   maybe_done = false;
   query.request.id.first = true;
   query.request.id.token = 0;  // The token may have been ahead of the cluster's time.
+}
+
+void ForwardedRequest::OnProgress(Instant now, Duration timeout) {
+  if (extended + (now - begun) > timeout * kTimeoutsMax) return;
+  extended = extended + (now - std::exchange(begun, now));
+  timeout_at = std::max(timeout_at, now + timeout / 4);
 }
 
 bool ForwardedRequest::IsProbed() const {

@@ -54,11 +54,17 @@ struct ForwardedRequest {
   // `timeout` is the timeout of the whole request.
   bool MayBeAtWork(const Network& network, Instant now, Duration timeout) const;
 
+  // Extends the timeouts of a write whose replica has reported progress. `timeout` is the timeout
+  // of the whole request.
+  void OnProgress(Instant now, Duration timeout);
+
   ForwardQuery query;
   ResultFn done;
   // When the request began, or when a replica last reported that it is working on it. The request's
   // overall timeout counts from this time.
   Instant begun;
+  // The time by which reports of progress have moved `begun` of a write.
+  Duration extended;
   // The membership configuration from which `order`, the list of replicas to try, was computed.
   ConfigurationId among;
   Placement::Nodes order;

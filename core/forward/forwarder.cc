@@ -443,9 +443,10 @@ void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   if (forwarded.query.request.delegated) return;
   const auto place = std::ranges::find(forwarded.order, replica);
-  if (place == forwarded.order.end() || forwarded.writes || PLANTED_BUG(kLongReadTimesOut)) return;
+  if (place == forwarded.order.end() || PLANTED_BUG(kLongReadTimesOut)) return;
   DECISION(forwarded.query.request.object, "keeps waiting for number {}: node {} is working on it",
            number, replica);
+  if (forwarded.writes) return forwarded.OnProgress(context_.clock->Now(), request_timeout_);
   if (!forwarded.had_setback) forwarded.begun = context_.clock->Now();
   detector_.OnServed(replica, forwarded.service(), context_.clock->Now());
   forwarded.position = static_cast<size_t>(place - forwarded.order.begin());

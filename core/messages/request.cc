@@ -26,8 +26,8 @@ bool MayWait(const Request& request) {
 
 void MoveAndRecycle(Request& from, Request& to) {
   // The binding stops compiling when Request gets another field.
-  auto& [object, commands, id, waiter, connection, unchanged, forward_id, restores, delegated] =
-      from;
+  auto& [object, commands, id, waiter, connection, unchanged, forward_id, restores, forwarder,
+         delegated] = from;
   to.object.swap(object);
   to.commands.swap(commands);
   to.id = id;
@@ -36,6 +36,7 @@ void MoveAndRecycle(Request& from, Request& to) {
   to.unchanged = std::move(unchanged);
   to.forward_id = forward_id;
   to.restores = restores;
+  to.forwarder = forwarder;
   to.delegated = delegated;
 }
 

@@ -81,10 +81,15 @@ struct Request {
   // True if the request loads a part of a backup. It may then write model::kRestoreSizeFactor times
   // as much as another request.
   bool restores = false;
+  // The node that has forwarded the request, or 0. The receiver sets it, so it is not sent.
+  NodeId forwarder = {};
   // True if another replica has sent the request here because it takes this one for the object's
   // owner. Such a request is not passed on (core/replica/requests/delegation.h).
   bool delegated = false;
 };
+
+// While a request waits for long work that makes progress, it may take this many request timeouts.
+inline constexpr int64_t kTimeoutsMax = 10;
 
 bool MayWrite(const Request& request);
 // Returns the total size of the arguments of the request's commands.

@@ -534,7 +534,11 @@ void Shard::Impl::Receive(NodeId from, const ForwardQuery& query) {
     return refuse("the replicas of the key cannot reach a quorum");
   }
   objects.OnForwarded(query);
-  if (!query.newer_than.has_value()) return requests.Submit(Request(query.request), answer);
+  if (!query.newer_than.has_value()) {
+    Request request = query.request;
+    request.forwarder = from;
+    return requests.Submit(std::move(request), answer);
+  }
   const auto answer_poll = [this, alive = core.alive, object = query.request.object,
                             after = *query.newer_than, answer](Result result) {
     if (!*alive) return;

@@ -5,7 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "core/base/cost.h"
 #include "core/base/object_of_key.h"
+#include "core/base/slices.h"
 #include "core/model/arguments.h"
 #include "core/model/collection.h"
 #include "core/model/commands/families.h"
@@ -198,6 +200,8 @@ Reply EvaluateSort(const Command& command, Keyspace& keys) {
     }
     items = *std::move(weighed);
     std::ranges::stable_sort(items, [&](const Sortable& a, const Sortable& b) {
+      Spend(kElementCopyCost);
+      KeepWorking();
       return options.descending ? SortedBefore(b, a, options.as_text)
                                 : SortedBefore(a, b, options.as_text);
     });

@@ -1,8 +1,12 @@
 #include "core/model/script/lua_state.h"
 
+#include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "core/base/check.h"
+#include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/model/script/lua_library.h"
 
 namespace paxosstore::model {
@@ -57,6 +61,20 @@ void* LuaState::Allocate(void* self, void* block, size_t old_size, size_t new_si
   if (new_size > 0) return std::realloc(block, new_size);
   std::free(block);
   return nullptr;
+}
+
+// The charge that exceeds the limit costs nothing, because its work is never done.
+void LuaState::SpendWork() {
+  if (!exhausted()) Spend(kScriptStepCost, work_ - std::exchange(spent_work_, work_));
+}
+
+// A script never pauses in the allocator, because cjson's decoder allocates while it uses a buffer
+// that belongs to the thread.
+void LuaState::Check(lua_State* state) {
+  SpendWork();
+  if (!KeepWorking()) work_ = kWorkMax + 1;
+  if (exhausted()) Stop(state);
+  check_at_ = std::min(work_ + kInstructionsEach, kWorkMax);
 }
 
 void LuaState::Stop(lua_State* state) {

@@ -11,8 +11,6 @@
 #include <lua5.1/lua.hpp>
 #include <string_view>
 
-#include "core/base/cost.h"
-
 namespace paxosstore::model {
 
 class LuaState {
@@ -42,13 +40,13 @@ class LuaState {
     return *static_cast<LuaState*>(self);
   }
   // Adds `work` units (about one per Lua instruction) to the script's total. Raises a Lua error if
-  // the total exceeds the work limit.
+  // the total exceeds the work limit, or if KeepWorking (core/base/slices.h) says to stop.
   void Charge(lua_State* state, uint64_t work) {
     work_ += work;
-    Spend(kScriptStepCost, work_ - declared_work_);
-    declared_work_ = work_;
-    if (exhausted()) Stop(state);
+    if (work_ > check_at_) Check(state);
   }
+  // Declares the cost (core/base/cost.h) of the work since the last call.
+  void SpendWork();
   bool exhausted() const { return work_ > kWorkMax; }
   // Records that the script has exceeded a limit other than the work limit, and raises a Lua error
   // with `text`, which must be a string literal.
@@ -61,13 +59,15 @@ class LuaState {
   const char* exceeded() const { return exhausted() ? "the script takes too long" : exceeded_; }
 
  private:
+  void Check(lua_State* state);
   [[noreturn]] static void Stop(lua_State* state);
   static void* Allocate(void* self, void* block, size_t old_size, size_t new_size);
   static void Count(lua_State* state, lua_Debug*);
 
   size_t bytes_ = 0;
   uint64_t work_ = 0;
-  uint64_t declared_work_ = 0;  // the part of `work_` whose cost has been declared
+  uint64_t spent_work_ = 0;  // The part of `work_` whose cost has been declared.
+  uint64_t check_at_ = 0;    // Charge calls Check when `work_` exceeds this.
   const char* exceeded_ = nullptr;
   lua_State* state_;
 };

@@ -162,6 +162,7 @@ Reply Failure(lua_State* state, std::string_view source) {
 
 struct Job {
   const Script& script;
+  // The code points into the cache, so it must be loaded before the script can pause.
   std::string_view code;
   ScriptRun* run;
   Reply reply;
@@ -201,8 +202,9 @@ bool IsLimitError(const Reply& reply) {
 
 // Sets the reply of the job. Returns false if a limit of the store has ended the script.
 bool RunJob(Job& job) {
-  const LuaState lua;
+  LuaState lua;
   if (lua_cpcall(lua.get(), Do, &job) != 0) job.reply = PlainFailure(lua.get());
+  lua.SpendWork();
   const char* const limit = lua.exceeded();
   if (limit == nullptr) return !IsLimitError(job.reply);
   // A script that has caught the error may have skipped some of its writes.

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -54,7 +56,8 @@ class CommonSubsequence {
  public:
   CommonSubsequence(std::string_view a, std::string_view b)
       : a_(a), b_(b), lengths_((a.size() + 1) * (b.size() + 1)) {
-    for (size_t i = 1; i <= a.size(); ++i) {
+    for (size_t i = 1; i <= a.size() && KeepWorking(); ++i) {
+      Spend(kByteCost, sizeof(At(0, 0)) * b.size());
       for (size_t j = 1; j <= b.size(); ++j) {
         At(i, j) =
             a[i - 1] == b[j - 1] ? At(i - 1, j - 1) + 1 : std::max(At(i - 1, j), At(i, j - 1));

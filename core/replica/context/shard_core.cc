@@ -31,6 +31,12 @@ Duration ShardCore::RestAfterRepair(Duration took, Duration least) {
   return std::max(least - took, Duration()) + more;
 }
 
+SliceQueue ShardCore::NewSliceQueue() {
+  return SliceQueue([this](Duration delay, std::function<void()> slice) {
+    seam.executor->After(delay, Guarded(std::move(slice)));
+  });
+}
+
 void ShardCore::Fail(absl::Status status) {
   if (failed) return;
   SOMETIMES(kStoreFailed);

@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/slice_queue.h"
 #include "core/elements/double_buffered_engine.h"
 #include "core/peers/repair_pace.h"
 #include "core/replica/context/backlog.h"
@@ -48,6 +49,8 @@ class RequestScheduler {
   // Called when a request for the object may have begun or ended, so that the scheduler can update
   // its tracking of timeouts.
   virtual void OnActivity(Object& object) = 0;
+  // Called after each part of long work on the object, for which its requests have to wait.
+  virtual void OnProgress(Object& /*object*/) {}
   // Starts or continues, right now, the reads and writes that wait for the object, or the recovery
   // of its forgotten votes.
   virtual void Advance(Object& object) = 0;
@@ -95,6 +98,9 @@ struct ShardCore {
   // destroyed or has failed.
   template <typename F>
   auto IfDurable(F work);
+
+  // Returns a queue whose slices run as tasks of the shard (see Guarded).
+  SliceQueue NewSliceQueue();
 
   // Checks that no task of the shard (Turn) is in progress, and the invariants of `backlog`.
   void CheckInvariants() const;

@@ -1,6 +1,7 @@
 #include "core/replica/elements/applier.h"
 
 #include <limits>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/slices.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
 #include "core/replica/elements/held_entries.h"
@@ -22,7 +24,40 @@ namespace {
 constexpr auto kFarBehind = THRESHOLD(kEntriesBehind, uint64_t{16});
 constexpr uint64_t kGatheredInUpgradeMax = 512 << 20;
 
+// Adds the effects of `values`, which are ordered from the newest to the oldest, to `batch`.
+absl::Status CombineEffects(const std::string& object, const std::vector<ValuePtr>& values,
+                            ElementBatch* batch) {
+  for (auto value = values.rbegin(); value != values.rend(); ++value) {
+    if (const absl::Status added = AppendEffects(**value, batch); !added.ok())
+      return absl::DataLossError("object " + object + ": " + std::string(added.message()));
+  }
+  return absl::OkStatus();
+}
+
+bool TakeLongToApply(const std::vector<ValuePtr>& values) {
+  Duration cost;
+  for (const ValuePtr& value : values) {
+    cost = cost + kElementWriteCost * static_cast<int64_t>(CountOps(value->effects)) +
+           kByteCost * std::ssize(value->effects);
+  }
+  return cost > UnslicedCostMax();
+}
+
 }  // namespace
+
+// Prepares the batch that brings an object from entry `from` to entry `to`.
+struct Applier::LongApply {
+  StorageEngine* engine = nullptr;
+  std::string object;
+  EntryId from, to;
+  std::vector<ValuePtr> values;
+  ElementBatch batch;
+  absl::Status status;
+  SlicedTask task{[this] {
+    status = CombineEffects(object, values, &batch);
+    if (status.ok() && KeepWorking()) engine->Stage(object, to, batch);
+  }};
+};
 
 // The engine only makes entries durable that the log already holds. But the log may hold such an
 // entry as pending, because its chosen mark had not been written. If the engine is ahead in any
@@ -69,8 +104,9 @@ Applier::Level Applier::BringUp(Object& object) {
     CancelImport(object);
     return core_->failed ? Level::kFailed : Level::kCurrent;
   }
-  ElementBatch batch;
-  if (Gather(object, applied, &batch)) return Give(object, chosen, batch);
+  if (object.IsApplying() && !object.IsCopying()) return Level::kApplying;
+  std::vector<ValuePtr> values;
+  if (Gather(object, applied, values)) return Apply(object, applied, std::move(values));
   DECISION(object.name, "cannot bring its elements from entry {} to {}: the log has a gap", applied,
            chosen);
   if (!core_->failed) GiveUpToGap(object, applied);
@@ -107,11 +143,10 @@ void Applier::CancelImport(const Object& object) {
   if (!cancelled.ok()) core_->Fail(std::move(cancelled));
 }
 
-// Collects in `batch` the effects of the entries after `applied`, starting at the last one that
+// Collects in `values` the entries after `applied`, from the newest back to the last one that
 // does not depend on earlier entries, if any. Returns false if an entry is no longer available, or
 // if the store has failed.
-bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
-  std::vector<ValuePtr> values;
+bool Applier::Gather(Object& object, EntryId applied, std::vector<ValuePtr>& values) {
   auto in_memory = object.engine.unapplied.rbegin();
   bool looked = false;
   for (EntryId entry = object.log().chosen(); entry > applied; entry = entry.Previous()) {
@@ -137,17 +172,55 @@ bool Applier::Gather(Object& object, EntryId applied, ElementBatch* batch) {
            values.size(), applied, object.log().chosen());
   CHECK(applied.value() + values.size() == object.log().chosen().value() ||
         values.back()->elements != Value::Elements::kChanged);
-  for (auto value = values.rbegin(); value != values.rend(); ++value) {
-    absl::Status added = AppendEffects(**value, batch);
-    if (!added.ok()) {
-      core_->Fail(
-          absl::DataLossError("object " + object.name + ": " + std::string(added.message())));
-      return false;
-    }
-    ++core_->stats.entries_applied;
-  }
+  core_->stats.entries_applied += values.size();
   if (values.size() > 1) SOMETIMES(kAppliedTogether);
   return true;
+}
+
+Applier::Level Applier::Apply(Object& object, EntryId applied, std::vector<ValuePtr> values) {
+  // A copy has to end at once, because it would go on writing to the engine.
+  if (!TakeLongToApply(values) || object.IsCopying()) {
+    ElementBatch batch;
+    absl::Status combined = CombineEffects(object.name, values, &batch);
+    if (combined.ok()) return Give(object, object.log().chosen(), batch);
+    core_->Fail(std::move(combined));
+    return Level::kFailed;
+  }
+  const auto job = std::make_shared<LongApply>();
+  job->engine = &core_->engine;
+  job->object = object.name;
+  job->from = applied;
+  job->to = object.log().chosen();
+  job->values = std::move(values);
+  DECISION(object.name, "applies the entries up to {} in slices", job->to);
+  object.engine.applying = true;
+  slices_.Add([this, job] { return RunSlice(*job); });
+  return Level::kApplying;
+}
+
+bool Applier::RunSlice(LongApply& job) {
+  const bool has_more = job.task.RunSlice();
+  // The flag is cleared early if the object moves to other nodes.
+  Object* const object = objects_->Find(job.object);
+  if (object == nullptr || !object->IsApplying()) return false;
+  core_->scheduler->OnProgress(*object);
+  if (!has_more) Finish(*object, job);
+  return has_more;
+}
+
+void Applier::Finish(Object& object, const LongApply& job) {
+  object.engine.applying = false;
+  if (!job.status.ok()) return core_->Fail(job.status);
+  if (core_->engine.Applied(object.name) == job.from && job.to <= object.log().chosen() &&
+      HasElements(object.log().chosen_value()) && !object.IsCopying()) {
+    SOMETIMES(kAppliedInSlices);
+    auto later = std::exchange(object.engine.unapplied, {});
+    std::erase_if(later, [&job](const auto& entry) { return entry.first <= job.to; });
+    if (Give(object, job.to, job.batch) == Level::kFailed) return;
+    object.engine.unapplied = std::move(later);
+  }
+  if (BringUp(object) == Level::kBehind) object.engine.unapplied.clear();
+  if (!core_->failed && object.HasQueued()) core_->scheduler->Reschedule(object);
 }
 
 Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& batch,
@@ -157,7 +230,7 @@ Applier::Level Applier::Give(Object& object, EntryId entry, const ElementBatch& 
   object.engine.unapplied.clear();
   object.engine.has_data = true;
   ++core_->stats.engine_writes;
-  Spend(kElementWriteCost, batch.ops.size());
+  if (batch.staged == nullptr) Spend(kElementWriteCost, batch.ops.size());
   absl::Status applied = ends_import ? core_->engine.FinishImport(object.name, entry, batch)
                                      : core_->engine.Apply(object.name, entry, batch);
   if (!applied.ok()) {

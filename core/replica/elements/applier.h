@@ -20,8 +20,9 @@ class Applier {
  public:
   // The state of an object in the storage engine. kCurrent: the entries were applied. kBehind: the
   // local log lacks some, so the data must be copied from other replicas. kFailed: a storage error
-  // has stopped the shard.
-  enum class Level : uint8_t { kCurrent, kBehind, kFailed };
+  // has stopped the shard. kApplying: large entries are being applied in slices, after which the
+  // object's requests are resumed.
+  enum class Level : uint8_t { kCurrent, kBehind, kFailed, kApplying };
 
   Applier(ShardCore* core, Objects* objects, OpenCopies* copies)
       : core_(core), objects_(objects), copies_(copies) {}
@@ -53,13 +54,19 @@ class Applier {
   void CheckInvariants(const Object& object) const;
 
  private:
-  bool Gather(Object& object, EntryId applied, ElementBatch* batch);
+  struct LongApply;
+
+  bool Gather(Object& object, EntryId applied, std::vector<ValuePtr>& values);
+  Level Apply(Object& object, EntryId applied, std::vector<ValuePtr> values);
+  bool RunSlice(LongApply& job);
+  void Finish(Object& object, const LongApply& job);
   void GiveUpToGap(Object& object, EntryId applied);
 
   ShardCore* core_;
   Objects* objects_;
   OpenCopies* copies_;
   uint64_t drops_ = 0;
+  SliceQueue slices_ = core_->NewSliceQueue();
 };
 
 }  // namespace paxosstore

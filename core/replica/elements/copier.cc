@@ -40,6 +40,7 @@ bool Copier::Prepare(Object& object, bool wanted) {
     case Applier::Level::kBehind:
       Start(object, wanted);
       return false;
+    case Applier::Level::kApplying:
     case Applier::Level::kFailed:
       break;
   }

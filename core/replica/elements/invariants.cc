@@ -31,7 +31,9 @@ void Applier::CheckInvariants(const Object& object) const {
   const bool is_behind = !object.IsAsLoaded() && HasElements(object.log().chosen_value()) &&
                          applied != EntryId() && applied < object.log().chosen();
   if (is_behind && object.log().group().configuration == ConfigurationId())
-    CHECK_MSG(IsLinked<ApplyTag>(object) || copies_->Contains(object), object.name);
+    CHECK_MSG(IsLinked<ApplyTag>(object) || object.IsApplying() || copies_->Contains(object),
+              object.name);
+  CHECK(!object.IsApplying() || !slices_.empty());
   EntryId previous;
   for (const auto& [entry, value] : object.engine.unapplied) {
     // The two are equal if the engine has shown, after a restart, that the entry is chosen.

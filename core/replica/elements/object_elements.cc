@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "core/base/buggify.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/slices.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore {
@@ -54,13 +56,19 @@ bool ObjectElements::LacksRoomFor(const Object& object, const PaxosMessage& mess
 }
 
 void ObjectElements::OnMovedAway(Object& object) {
+  object.engine.applying = false;
   object.engine.unapplied.clear();
   Unlink<ApplyTag>(object);
 }
 
 void ObjectElements::OnTimer() {
   armed_ = false;
+  const CostMeter meter;
   while (!unapplied_.empty() && !core_->failed) {
+    if (FillsTask(meter.spent())) {
+      armed_ = true;
+      return core_->seam.executor->Post(core_->Guarded([this] { OnTimer(); }));
+    }
     Object& object = unapplied_.front();
     unapplied_.pop_front();
     if (applier.BringUp(object) != Applier::Level::kBehind) continue;

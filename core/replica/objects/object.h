@@ -53,6 +53,12 @@ struct Object : ListHook<RecencyTag>,
   // Returns whether this replica has proposed requests for the object and does not know the
   // outcome.
   bool HasBatch() const { return requests.batch.has_value(); }
+  // Returns whether the first queued request is being evaluated in slices.
+  bool IsEvaluating() const {
+    return HasQueued() && requests.queued.front()->slices == Op::Slices::kRunning;
+  }
+  // Returns whether large entries are being applied to the storage engine in slices.
+  bool IsApplying() const { return engine.applying; }
   // Returns whether several replicas compete for the object's next entry.
   bool IsContended() const { return requests.contention.has_value(); }
   // Returns whether another replica has asked this one to leave the next entry to it.
@@ -77,7 +83,7 @@ struct Object : ListHook<RecencyTag>,
   bool Idle() const {
     return !HasQueued() && !HasBatch() && protocol.idle() && host.writes_in_flight == 0 &&
            !requests.scheduled && engine.unapplied.empty() && !IsCopying() &&
-           engine.unflushed_copies == 0;
+           engine.unflushed_copies == 0 && !IsApplying();
   }
   // Estimates the object's memory in bytes: its values, their decoded form, and the overhead, as
   // measured with a million small objects.

@@ -141,6 +141,8 @@ struct RequestsPart {
   std::vector<OpPtr> reading;
   // Set while several replicas compete for the object's next entry.
   Rare<Contention> contention;
+  // When long work on the object last made progress. Timeouts count from then (deadlines.h).
+  Instant progress_at = Instant{INT64_MIN};
   // True if the last proposal of merged requests was too large, so that they are retried one by
   // one.
   bool too_large = false;
@@ -158,6 +160,8 @@ struct DecodedPart {
   RequestWindow window;      // The ids and answers of the object's recent requests.
   // The engine's elements (hash fields, table rows and so on) plus the changes of commands.
   ElementOverlay elements;
+  // The encoded changes in `elements`, if a long write has encoded them already.
+  Rare<std::string> effects;
   // True if commands have changed `state` or `elements` since the chosen value was decoded.
   bool changed = false;
 };
@@ -174,6 +178,8 @@ struct EnginePart {
   uint32_t unflushed_copies = 0;
   // True if the engine holds any data of the object, even if only a partial import.
   bool has_data = false;
+  // True while large entries are being prepared for the engine in slices.
+  bool applying = false;
 };
 
 }  // namespace paxosstore

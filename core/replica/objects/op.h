@@ -12,6 +12,8 @@
 
 namespace paxosstore {
 
+class SlicedEvaluation;
+
 // The progress of one request.
 struct OpState {
   Instant deadline;
@@ -28,8 +30,12 @@ struct OpState {
   bool suits_row = false;
   // How a read is evaluated. kIfLong: in one go, unless it turns out to exceed
   // ShardOptions::read_elements_max. kSeveral: it did, so it runs in several steps between other
-  // requests. kOne: in one go, without that limit.
+  // requests. kOne: like a write, so that later requests wait for it.
   enum class Pieces : uint8_t { kIfLong, kSeveral, kOne } pieces = Pieces::kIfLong;
+  // Whether the request is evaluated in slices as a long write (requests/long_writes.h).
+  enum class Slices : uint8_t { kNo, kNeeded, kRunning } slices = Slices::kNo;
+  // True if the request is queued although a quorum has confirmed its read.
+  bool confirmed = false;
   // If this is a large read that could not finish on a snapshot and is being retried, this is the
   // version of the object in that snapshot. The retry must read the same version.
   EntryId first_read_at;
@@ -56,10 +62,17 @@ struct OpState {
 
 // One request in progress.
 struct Op : OpState {
+  // Returns whether later requests must wait while this one is evaluated in slices.
+  bool HoldsQueue() const { return writes || pieces == Pieces::kOne; }
+
   Request request;
   // The callback that receives the request's result. It is null once the request is answered; a
   // request that has timed out is kept while its proposal is undecided.
   ResultFn done;
+  // The running or finished evaluation of a long write, or null.
+  std::shared_ptr<SlicedEvaluation> evaluation;
+  // When the node that has forwarded the request was last told to keep waiting.
+  Instant reported_at;
   // The requests whose commands a merged request consists of, in order.
   std::vector<std::unique_ptr<Op>> parts;
 };

@@ -1,5 +1,6 @@
 #include "core/replica/requests/deadlines.h"
 
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -17,6 +18,31 @@ constexpr uint64_t kBytesOfAnyProposal = 4096;
 
 std::vector<NodeId> NodesOf(const Group& group) {
   return {group.Nodes().begin(), group.Nodes().end()};
+}
+
+// Returns whether an entry of the object was chosen recently, which shows that a quorum answers.
+bool Advances(const Object& object, const ShardCore& core) {
+  return core.Now() - object.chosen_at() < core.options.request_timeout / 2;
+}
+
+// Returns why the object's proposal or read has not ended.
+const char* WhyUndecided(const Object& object, const ShardCore& core) {
+  if (object.IsContended() && Advances(object, core)) return "other nodes are writing the same key";
+  if (object.HasBatch() && object.writes_in_flight() > 0) return "the disk of this node is slow";
+  return "no quorum answered";
+}
+
+// Returns what the object's queued requests wait for.
+const char* WhyQueued(const Object& object, const ShardCore& core) {
+  if (object.log().recovering()) return "this node is recovering the key from the other nodes";
+  if (object.AwaitsCopy()) return "this node is copying the key from another node";
+  if (object.IsEvaluating()) return "a command on this key takes too long";
+  if (object.IsApplying()) return "this node is applying a large write to the key";
+  if (core.backlog.bytes() > core.options.backlog_bytes_max / 2)
+    return "the disk of this node is slow";
+  if (Advances(object, core) && !object.IsContended())
+    return "too many requests are waiting for this key";
+  return object.requests.scheduled ? "this node is overloaded" : WhyUndecided(object, core);
 }
 
 }  // namespace
@@ -60,16 +86,23 @@ void Deadlines::Poll() {
 // outcome is unknown. All other requests have certainly not taken effect.
 void Deadlines::Expire(Object& object) {
   const Instant now = core_->Now();
-  const auto late = [now](const OpPtr& op) {
-    return op->deadline <= now || BUGGIFY(kEarlyTimeout);
+  const Duration timeout = core_->options.request_timeout;
+  const bool progresses = object.requests.progress_at > now - timeout;
+  const auto late = [&](const OpPtr& op) {
+    SOMETIMES_IF(progresses && op->deadline <= now, kDeadlineExtended);
+    return (progresses ? queue_->LastDeadline(*op) : op->deadline) <= now || BUGGIFY(kEarlyTimeout);
   };
+  const bool was_evaluating = object.IsEvaluating();
+  const char* const why_queued = WhyQueued(object, *core_);
   auto first_kept = object.requests.queued.begin();
   for (; first_kept != object.requests.queued.end() && late(*first_kept); ++first_kept) {
     SOMETIMES(kTimedOutInQueue);
     DECISION(object.name, "times out {} in the queue", (*first_kept)->request);
-    queue_->Refuse(std::move(*first_kept), Outcome::kRefused, "timed out before it was proposed");
+    queue_->Refuse(std::move(*first_kept), Outcome::kRefused,
+                   std::string("timed out before it was proposed: ") + why_queued);
   }
   object.requests.queued.erase(object.requests.queued.begin(), first_kept);
+  if (was_evaluating && !object.IsEvaluating()) queue_->Reschedule(object);
   // Reads may have waited behind a write that was held back.
   if (object.HasQueued() && core_->backlog.IsHalfFull()) queue_->Reschedule(object);
   if (object.protocol.reading()) {
@@ -92,7 +125,10 @@ void Deadlines::Expire(Object& object) {
     const Outcome outcome = MUTATE(kTimeoutReportedAsRefusal, Outcome::kUnknown, Outcome::kRefused);
     DECISION(object.name, "times out {}, which is proposed for entry {}, as {}", op->request,
              object.requests.batch->entry, outcome);
-    queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: no quorum answered"});
+    // A request that was proposed only recently has spent its time in the queue.
+    const bool is_recent = op->proposed_at > now - timeout / 2;
+    const std::string why = is_recent ? why_queued : WhyUndecided(object, *core_);
+    queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: " + why});
   }
   if (object.requests.batch->ops.front()->done == nullptr)
     timed_out_[NodesOf(object.log().group())] += kBytesOfAnyProposal + object.requests.batch->bytes;

@@ -7,6 +7,7 @@
 #include "core/base/decision.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
+#include "core/base/slices.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
 #include "core/cluster/object_gate.h"
@@ -16,6 +17,7 @@
 #include "core/model/limits.h"
 #include "core/model/reply.h"
 #include "core/model/script/repeated_script.h"
+#include "core/replica/requests/sliced_evaluation.h"
 
 namespace paxosstore {
 
@@ -53,6 +55,7 @@ void Evaluator::ForgetChanges(Object& object) {
   const ValuePtr& value = object.log().chosen_value();
   const bool has = value != nullptr && value->elements != Value::Elements::kNone;
   object.decoded.changed = false;
+  object.decoded.effects.reset();
   object.held.Forget();
   object.decoded.elements = ElementOverlay(has ? &object.held : nullptr);
 }
@@ -76,6 +79,14 @@ bool IsAsSeen(Object& object, const SeenKey& seen) {
   return !MayBeWrittenAfter(state, object.decoded.elements, seen.key, seen.version.value());
 }
 
+// This is the wrong code of a planted bug. It aborts the comparison like a long read.
+bool IsAsSeenWithinLimit(Object& object, const Op& op, const SeenKey& seen,
+                         const ShardOptions& options) {
+  WorkLimit limit(Seconds(1));
+  object.decoded.elements.SetPace(op.HoldsQueue() ? 0 : options.read_elements_max);
+  return IsAsSeen(object, seen);
+}
+
 // The gate refuses all lower tokens, so its lowest one must be accepted even if it is in the
 // future.
 bool IsDemandedByGate(const ObjectGate* gate, const Request& request) {
@@ -97,17 +108,16 @@ bool Evaluator::IsOutdated(const Object& object, const Request& request) {
   });
 }
 
+void Evaluator::DescribeNextEntry(const ShardCore& core, const Object& object,
+                                  model::ObjectState& state) {
+  SetNextEntry(state, object.log().pending_entry().value(), core.seam.store->data_format());
+  // A string in chunks could outgrow a lowered size limit, and then not be restored from a backup.
+  state.next.keeps_strings_whole = core.options.object_bytes_max < model::kObjectBytesMax;
+}
+
 bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, uint64_t* grown) {
   CHECK(object.decoded.entry == object.log().chosen());
-  SetNextEntry(object.decoded.state, object.log().pending_entry().value(),
-               core_->seam.store->data_format());
-  // A string in chunks could outgrow a lowered size limit, and then not be restored from a backup.
-  object.decoded.state.next.keeps_strings_whole =
-      core_->options.object_bytes_max < model::kObjectBytesMax;
-  const bool bounded = !op.writes && op.pieces != Op::Pieces::kOne;
-  const uint32_t bound = bounded ? core_->options.read_elements_max : 0;
-  // The watched keys are compared without a bound, because a long read only runs the commands.
-  object.decoded.elements.SetPace(MUTATE(kLongReadSkipsWatch, 0u, bound), nullptr);
+  DescribeNextEntry(*core_, object, object.decoded.state);
   if (ShardObserver* const observer = core_->seam.observer) {
     observer->OnEvaluating(object.name, object.decoded.state);
   }
@@ -119,19 +129,16 @@ bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, 
     return removed;
   }
   for (const SeenKey& seen : op.request.unchanged) {
-    const bool is_as_seen = IsAsSeen(object, seen);
+    // The watched keys are compared without a limit, because slices only run the commands.
+    const bool is_as_seen = MUTATE(kLongReadSkipsWatch, IsAsSeen(object, seen),
+                                   IsAsSeenWithinLimit(object, op, seen, core_->options));
     DECISION(object.name,
              "finds key {}, watched at entry {}, {} at entry {} (compared by version: {})",
              seen.key, seen.version, is_as_seen ? "unchanged" : "changed", object.log().chosen(),
              GoesByVersion(object, seen));
     if (!is_as_seen) return false;
   }
-  object.decoded.elements.SetPace(bound, nullptr);
-  bool changes = RunCommands(op, object.decoded.state, object.decoded.elements, replies, grown);
-  for (const model::Command& command : op.request.commands) {
-    if (IsLookAt(command))
-      changes |= RecordWatch(object.decoded.state, object.name, command.Key(0));
-  }
+  const bool changes = RunOrAbort(object, op, replies, grown);
   if (std::optional<std::string>& hash = object.decoded.state.hash_to_convert; hash.has_value())
     converter_->Convert(object.name, *std::exchange(hash, std::nullopt));
   object.decoded.changed |= changes;
@@ -140,7 +147,47 @@ bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, 
   return changes;
 }
 
-bool Evaluator::ReadsTooMuch(const Object& object) {
+bool Evaluator::RunOrAbort(Object& object, Op& op, std::vector<model::Reply>& replies,
+                           uint64_t* grown) {
+  if (op.evaluation != nullptr) {
+    const std::shared_ptr<SlicedEvaluation> finished = std::move(op.evaluation);
+    CHECK(op.slices == Op::Slices::kNeeded);
+    if (finished->Fits(object)) {
+      SOMETIMES(kLongWriteAdopted);
+      replies = finished->TakeReplies(op);
+      return finished->MoveInto(object);
+    }
+  }
+  ElementOverlay& elements = object.decoded.elements;
+  // An error from the comparison of watched keys must not be replaced below.
+  if (!elements.status().ok()) return false;
+  bool changes = false;
+  if (op.slices == Op::Slices::kNo) {
+    WorkLimit limit(UnslicedCostMax());
+    elements.SetPace(op.HoldsQueue() ? 0 : core_->options.read_elements_max);
+    changes = RunCommands(op, object.decoded.state, elements, replies, grown);
+    changes |= RecordWatches(op.request, object.decoded.state);
+    if (!CROSSES(kUnslicedCost, limit.exceeded())) return changes;
+  }
+  // An aborted command may have taken the elements that it could not read for damage.
+  elements.Fail(absl::ResourceExhaustedError("the request takes too long to run at once"));
+  return changes;
+}
+
+bool Evaluator::RecordWatches(const Request& request, model::ObjectState& state) {
+  bool changes = false;
+  for (const model::Command& command : request.commands) {
+    if (IsLookAt(command)) changes |= RecordWatch(state, request.object, command.Key(0));
+  }
+  return changes;
+}
+
+void Evaluator::Reset(Object& object) {
+  object.ForgetDecoded();
+  CHECK(Decode(object));
+}
+
+bool Evaluator::TookTooLong(const Object& object) {
   return absl::IsResourceExhausted(object.decoded.elements.status());
 }
 
@@ -169,7 +216,10 @@ bool Evaluator::RunCommands(Op& op, model::ObjectState& state, ElementOverlay& e
   uint64_t made = 0;
   op.key_counts = {};
   for (const model::Command& command : op.request.commands) {
-    if (!replies.empty()) made += BytesOf(replies.back());
+    if (!replies.empty()) {
+      if (!KeepWorking()) break;
+      made += BytesOf(replies.back());
+    }
     if (made > THRESHOLD(kMadeBytes, model::kMadeBytesMax)) {
       elements.GiveUp();
       break;

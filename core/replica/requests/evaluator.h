@@ -35,13 +35,21 @@ class Evaluator {
   // so that they are again those of the newest chosen log entry.
   static void ForgetChanges(Object& object);
   // Runs the request `op` on the object's in-memory state, appends to `replies`, and returns true
-  // if the state changed. A read that visits too many elements (hash fields, list items and the
-  // like) is aborted, so that LongReads can evaluate it incrementally; ReadsTooMuch is then true.
+  // if the state changed. A request that takes too long is aborted, so that it can be evaluated in
+  // slices; TookTooLong is then true. The result of a finished long write is used if it still fits.
   // If `grown` is not null, adds to it the approximate number of bytes by which the state has
   // grown.
   bool Run(Object& object, Op& op, std::vector<model::Reply>& replies, uint64_t* grown = nullptr);
-  // Returns whether the last Run was aborted because it exceeded ShardOptions::read_elements_max.
-  static bool ReadsTooMuch(const Object& object);
+  // Returns whether the last Run was aborted because of its cost or
+  // ShardOptions::read_elements_max. The caller must then call Reset.
+  static bool TookTooLong(const Object& object);
+  // Undoes all changes to the decoded state. REQUIRES: Decode has succeeded for the same entry.
+  void Reset(Object& object);
+  // Sets `state.next`, which commands need, for the object's pending entry.
+  static void DescribeNextEntry(const ShardCore& core, const Object& object,
+                                model::ObjectState& state);
+  // Records the request's WATCH commands in `state`. Returns whether that has changed it.
+  static bool RecordWatches(const Request& request, model::ObjectState& state);
   static bool RunCommands(Op& op, model::ObjectState& state, ElementOverlay& elements,
                           std::vector<model::Reply>& replies, uint64_t* grown = nullptr);
   // Returns the permanent refusal for a request whose writes and replies exceed
@@ -70,6 +78,7 @@ class Evaluator {
 
  private:
   bool Decode(Object& object, EntryId entry, const Value& value);
+  bool RunOrAbort(Object& object, Op& op, std::vector<model::Reply>& replies, uint64_t* grown);
 
   ShardCore* core_;
   Objects* objects_;

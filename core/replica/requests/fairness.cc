@@ -114,6 +114,7 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
   others.push_back({from, claim.since, until});
   DECISION(name, "grants node {}, which has waited since entry {}, a pause of {} (round trip: {})",
            from, claim.since, pause, round_trip);
+  if (claim.since == EntryId()) core_->scheduler->OnProgress(*object);
   if (PLANTED_BUG(kYieldsForEver)) return;
   core_->seam.executor->After(pause, core_->Guarded([this, name, until] {
     Object* claimed = objects_->Find(name);

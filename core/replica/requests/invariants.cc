@@ -20,6 +20,7 @@ constexpr int kActiveObjectsChecked = 8;
 // Returns whether the object's queued requests wait for an event that will resume them.
 bool HasReasonToWait(const Object& object, const ShardCore& core, const Members& members) {
   if (object.requests.scheduled) return true;
+  if (object.IsEvaluating() || object.IsApplying()) return true;
   if (object.log().recovering())
     return object.protocol.asks_witnesses() || members.generations.rejoining();
   return object.protocol.reading() || object.log().attempting() || object.AwaitsCopy() ||
@@ -104,6 +105,6 @@ void HeldAnswers::CheckInvariants() const {
   CHECK_EQ(bytes, bytes_);
 }
 
-void LongReads::CheckInvariants() const { CHECK(posted_ || reads_.empty()); }
+void LongReads::CheckInvariants() const { CHECK(!slices_.empty() || reads_.empty()); }
 
 }  // namespace paxosstore

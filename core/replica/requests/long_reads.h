@@ -4,8 +4,6 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_LONG_READS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_LONG_READS_H_
 
-#include <paxsim/runtime/fiber.h>
-
 #include <deque>
 #include <memory>
 
@@ -16,7 +14,7 @@ namespace paxosstore {
 
 class LongReads {
  public:
-  LongReads(ShardCore* core, Objects* objects, RequestQueue* queue);
+  LongReads(ShardCore* core, const ShardClock* clock, Objects* objects, RequestQueue* queue);
   ~LongReads();
 
   // Starts to evaluate the read `op` in short steps, on a snapshot of the object.
@@ -38,19 +36,17 @@ class LongReads {
   void CheckInvariants() const;
 
  private:
-  class Read;
+  struct Read;
 
-  void Schedule();
-  void Step();
+  bool RunSlice(const std::shared_ptr<Read>& read);
   void Finish(Read& read);
 
   ShardCore* core_;
+  const ShardClock* clock_;
   Objects* objects_;
   RequestQueue* queue_;
-  std::deque<std::unique_ptr<Read>> reads_;
-  // The fiber stack of the last finished read, kept so that the next read need not allocate one.
-  paxsim::FiberStackPtr spare_stack_;
-  bool posted_ = false;
+  std::deque<std::shared_ptr<Read>> reads_;
+  SliceQueue slices_ = core_->NewSliceQueue();
 };
 
 }  // namespace paxosstore

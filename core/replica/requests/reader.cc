@@ -6,6 +6,7 @@
 
 #include "absl/container/btree_set.h"
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
@@ -62,7 +63,26 @@ void Reader::Check(Object& object) {
   core_->scheduler->OnActivity(object);
 }
 
+// Queues confirmed reads again. They need no further quorum, because any later version is new
+// enough too. A state transfer does need one, because the members may change meanwhile.
+void Reader::Postpone(Object& object, std::vector<OpPtr> ops) {
+  for (auto op = ops.begin(); op != ops.end() && !(*op)->takes_over; ++op) (*op)->confirmed = true;
+  queue_->PutBack(object, std::move(ops));
+  queue_->Reschedule(object);
+}
+
+void Reader::Resume(Object& object) {
+  auto& queued = object.requests.queued;
+  std::vector<OpPtr> ops;
+  for (auto op = queued.begin(); op != queued.end() && std::exchange((*op)->confirmed, false); ++op)
+    ops.push_back(std::move(*op));
+  queued.erase(queued.begin(), queued.begin() + std::ssize(ops));
+  Answer(object, std::move(ops));
+  if (!core_->failed && object.HasQueued()) queue_->Reschedule(object);
+}
+
 void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
+  if (queue_->MustYield() && !ops.front()->takes_over) return Postpone(object, std::move(ops));
   if (!evaluator_->Decode(object)) {
     for (OpPtr& op : ops) {
       queue_->Refuse(std::move(op), Outcome::kRefused, "the store has failed");
@@ -70,6 +90,7 @@ void Reader::Answer(Object& object, std::vector<OpPtr> ops) {
     return;
   }
   if (!copier_->Prepare(object, /*wanted=*/true)) {
+    if (object.IsApplying() && !core_->failed) return Postpone(object, std::move(ops));
     SOMETIMES(kReadWaitedForElements);
     DECISION(object.name, "lets {} reads wait for the elements of entry {}", ops.size(),
              object.log().chosen());
@@ -89,10 +110,15 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     queue_->PutBack(object, {std::make_move_iterator(first), std::make_move_iterator(ops.end())});
   };
   size_t told = 0;
+  const CostMeter meter;
   for (auto op = ops.begin(); op != ops.end(); ++op) {
     if (told > kToldAtOnce) {
       SOMETIMES(kReadsTookTurns);
       put_back(op);
+      return true;
+    }
+    if (op != ops.begin() && FillsTask(meter.spent())) {
+      Postpone(object, {std::make_move_iterator(op), std::make_move_iterator(ops.end())});
       return true;
     }
     // Another attempt of the same request may have been decided in the meantime.
@@ -107,10 +133,13 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     clock_->Stamp(object.decoded.state);
     std::vector<model::Reply> replies;
     bool changed = evaluator_->Run(object, **op, replies);
-    if (Evaluator::ReadsTooMuch(object)) {
-      object.ForgetDecoded();
-      // The same state was decoded successfully before.
-      CHECK(evaluator_->Decode(object));
+    if (Evaluator::TookTooLong(object)) {
+      evaluator_->Reset(object);
+      if ((*op)->HoldsQueue()) {
+        put_back(op);
+        long_writes_->Start(object, /*confirmed=*/true);
+        return true;
+      }
       clock_->Stamp(object.decoded.state);
       // A long read runs on a snapshot, so it cannot write the removal of an expired key to the
       // log.
@@ -125,9 +154,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     }
     if (object.decoded.elements.gave_up()) {
       queue_->Finish(std::move(*op), Evaluator::TooMuchMade());
-      object.ForgetDecoded();
-      // The same state was decoded successfully before.
-      CHECK(evaluator_->Decode(object));
+      evaluator_->Reset(object);
       continue;
     }
     if (!object.decoded.elements.status().ok()) {

@@ -8,20 +8,22 @@
 #include "core/replica/elements/copier.h"
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/long_reads.h"
+#include "core/replica/requests/long_writes.h"
 
 namespace paxosstore {
 
 class Reader {
  public:
   Reader(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,
-         RequestQueue* queue, Evaluator* evaluator, LongReads* long_reads)
+         RequestQueue* queue, Evaluator* evaluator, LongReads* long_reads, LongWrites* long_writes)
       : core_(core),
         clock_(clock),
         objects_(objects),
         copier_(copier),
         queue_(queue),
         evaluator_(evaluator),
-        long_reads_(long_reads) {}
+        long_reads_(long_reads),
+        long_writes_(long_writes) {}
 
   // Starts one quorum round that confirms the local copy of the object for all the reads in `ops`.
   // REQUIRES: `ops` is not empty.
@@ -29,9 +31,12 @@ class Reader {
   // Checks whether the local copy is now known to be current, and if so answers the reads.
   // REQUIRES: a read is in progress.
   void Check(Object& object);
+  // Answers the reads at the front of the queue that a quorum has confirmed (Op::confirmed).
+  void Resume(Object& object);
 
  private:
   void Answer(Object& object, std::vector<OpPtr> ops);
+  void Postpone(Object& object, std::vector<OpPtr> ops);
   bool EvaluateAll(Object& object, std::vector<OpPtr>& ops);
 
   ShardCore* core_;
@@ -41,6 +46,7 @@ class Reader {
   RequestQueue* queue_;
   Evaluator* evaluator_;
   LongReads* long_reads_;
+  LongWrites* long_writes_;
 };
 
 }  // namespace paxosstore

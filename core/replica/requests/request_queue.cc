@@ -55,6 +55,10 @@ void RequestQueue::Reschedule(Object& object) {
   if (object.requests.scheduled) return;
   object.requests.scheduled = true;
   dirty_.push_back(&object);
+  PostAdvance();
+}
+
+void RequestQueue::PostAdvance() {
   if (posted_) return;
   posted_ = true;
   core_->seam.executor->Post(core_->Guarded([this] { AdvanceDirty(); }));
@@ -62,8 +66,13 @@ void RequestQueue::Reschedule(Object& object) {
 
 void RequestQueue::AdvanceDirty() {
   posted_ = false;
+  cost_ = {};
   const std::vector<Object*> dirty = std::exchange(dirty_, {});
   for (size_t i = 0; i < dirty.size(); ++i) {
+    if (i > 0 && MustYield() && !core_->failed) {
+      dirty_.insert(dirty_.begin(), dirty.begin() + static_cast<ptrdiff_t>(i), dirty.end());
+      return PostAdvance();
+    }
     if (i + 1 < dirty.size()) Prefetch(dirty[i + 1]);
     dirty[i]->requests.scheduled = false;
     if (!core_->failed) core_->scheduler->Advance(*dirty[i]);
@@ -89,6 +98,7 @@ void RequestQueue::PutBack(Object& object, std::vector<OpPtr> ops) {
 void RequestQueue::Finish(OpPtr op, Result result) {
   CHECK_GT(size_, 0u);
   --size_;
+  if (op->evaluation != nullptr) op->evaluation.reset();
   const bool is_measured = result.outcome == Outcome::kOk && !IsInternalObject(op->request.object);
   if (is_measured) core_->metrics.keys.Add(op->key_counts);
   if (op->expire) return;

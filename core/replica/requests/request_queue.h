@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/slices.h"
 #include "core/replica/context/shard_clock.h"
 #include "core/replica/context/shard_core.h"
 #include "core/replica/objects/object.h"
@@ -29,6 +30,15 @@ class RequestQueue {
     op.deadline = now + core_->options.request_timeout;
     ++size_;
   }
+  // Returns the time at which `op` times out even if its object makes progress.
+  Instant LastDeadline(const Op& op) const {
+    return op.deadline + core_->options.request_timeout * (kTimeoutsMax - 1);
+  }
+  // Records the cost of serving an object's requests.
+  void AddCost(Duration cost) { cost_ = cost_ + cost; }
+  // Returns whether requests have cost so much that other events have to run first. The caller then
+  // reschedules its object. Costs add up over all events until the rescheduled objects are served.
+  bool MustYield() const { return FillsTask(cost_); }
   // Schedules the object's queued requests to be processed in a later task of the executor.
   void Reschedule(Object& object);
   // Puts requests back at the front of the object's queue, in their order, for example because
@@ -69,6 +79,7 @@ class RequestQueue {
   void CheckInvariants() const;
 
  private:
+  void PostAdvance();
   void AdvanceDirty();
   void AnswerDelegated(Op& op, Result& result);
 
@@ -76,6 +87,7 @@ class RequestQueue {
   ShardCore* core_;
   const ShardClock* clock_;
   uint64_t size_ = 0;
+  Duration cost_;
   std::vector<Object*> dirty_;
   bool posted_ = false;
   std::vector<Finished> finished_;

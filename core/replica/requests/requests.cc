@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/buggify.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
@@ -15,6 +16,11 @@
 
 namespace paxosstore {
 namespace {
+
+// A node that has forwarded a request is told to keep waiting once the request is kReportAfter old,
+// and then at intervals of kReportEvery.
+constexpr Duration kReportAfter = Milliseconds(5);
+constexpr Duration kReportEvery = Milliseconds(40);
 
 // Whether the request may need more disk space. Deleting is always allowed, because it frees space.
 bool MayGrow(const Request& request) {
@@ -96,10 +102,12 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       recover_(std::move(recover)),
       evaluator_(core, objects, &queue, &converter),
       delegation_(core, members, objects, &queue, &evaluator_),
-      long_reads_(core, objects, &queue),
-      reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_),
-      writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_, &fairness,
-              &delegation_) {
+      long_reads_(core, &members->wall_clock, objects, &queue),
+      long_writes_(core, &members->wall_clock, objects, &queue, &fairness),
+      reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_,
+              &long_writes_),
+      writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_,
+              &long_writes_, &fairness, &delegation_) {
   core->scheduler = this;
 }
 
@@ -200,6 +208,19 @@ void Requests::OnActivity(Object& object) {
   deadlines.Update(object);
 }
 
+void Requests::OnProgress(Object& object) {
+  const Instant now = object.requests.progress_at = core_->Now();
+  for (const OpPtr& op : object.requests.queued) {
+    if (op->request.forwarder == NodeId()) continue;
+    const Instant arrived = op->deadline - core_->options.request_timeout;
+    if (now < (op->reported_at > arrived ? op->reported_at + kReportEvery : arrived + kReportAfter))
+      continue;
+    op->reported_at = now;
+    const ForwardReply report{op->request.forward_id * kAttemptsMax, {}, /*at_work=*/true};
+    core_->seam.network->Send(op->request.forwarder, std::make_shared<const Message>(report));
+  }
+}
+
 void Requests::RescheduleAll() {
   for (Object& object : deadlines.active()) queue.Reschedule(object);
 }
@@ -207,7 +228,9 @@ void Requests::RescheduleAll() {
 void Requests::Advance(Object& object) {
   const DecisionScope scope(object.name);
   if (!object.log().recovering()) {
+    const CostMeter meter;
     Serve(object);
+    queue.AddCost(meter.spent());
   } else if (object.HasQueued()) {
     DECISION(object.name, "lets {} requests wait until it has recovered its votes",
              object.requests.queued.size());
@@ -225,6 +248,12 @@ void Requests::Serve(Object& object) {
   if (object.AwaitsCopy())
     return DECISION(object.name, "lets its requests wait for a copy of the elements");
   if (object.requests.queued.empty()) return;
+  if (object.IsEvaluating() || object.IsApplying()) return;
+  // Reads that have just been postponed wait for the task that is scheduled for them.
+  const bool confirmed = object.requests.queued.front()->confirmed;
+  if (queue.MustYield() || (confirmed && object.requests.scheduled))
+    return queue.Reschedule(object);
+  if (confirmed) return reader_.Resume(object);
   if (delegation_.IsOpen(object)) return delegation_.RefuseDelegated(object);
   if (core_->backlog.HoldsBackWrites() && std::ranges::any_of(object.requests.queued, &Op::writes))
     return DECISION(object.name,

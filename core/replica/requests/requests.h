@@ -51,6 +51,8 @@ class Requests final : public RequestScheduler, public ObjectListener {
   // replica had proposed, and wakes the requests that wait for a change of the object.
   void OnChosen(Object& object) override;
   void OnActivity(Object& object) override;
+  // Extends the deadlines of the object's requests, also at the nodes that have forwarded them.
+  void OnProgress(Object& object) override;
   void Advance(Object& object) override;
   void Reschedule(Object& object) override { queue.Reschedule(object); }
   void RescheduleAll() override;
@@ -107,6 +109,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   Evaluator evaluator_;
   Delegation delegation_;
   LongReads long_reads_;
+  LongWrites long_writes_;
   Reader reader_;
   Writer writer_;
 };

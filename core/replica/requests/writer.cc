@@ -8,6 +8,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
@@ -20,10 +21,11 @@
 namespace paxosstore {
 namespace {
 
-// Whether the request must not be batched. An entry must not wait for a long read, nor fail because
-// of one request that is too large.
+// Whether the request must not be batched. An entry must not wait for a long request, nor fail
+// because of one request that is too large.
 bool GoesAlone(const OpPtr& op) {
-  return op->pieces == Op::Pieces::kSeveral || op->too_large != Op::TooLarge::kNo;
+  return op->pieces == Op::Pieces::kSeveral || op->slices != Op::Slices::kNo ||
+         op->too_large != Op::TooLarge::kNo;
 }
 
 bool Writes(const OpPtr& op) { return op->writes; }
@@ -137,24 +139,25 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
   Batch batch;
   batch.entry = object.log().pending_entry();
   batch.window = BUGGIFY(kSmallWindow) ? 1 : core_->options.request_window;
-  bool changed = false;
+  bool changed = false, is_full = false;
   auto op = ops.begin();
+  const CostMeter meter;
   // One entry must not push more than half of the remembered requests out of the window, and a
   // pipeline of short commands must not fill the memory.
   for (; op != ops.end() && batch.remembered * 2 < std::max(batch.window, 2u) &&
          batch.made <= model::kObjectBytesMax && object.decoded.elements.status().ok();
        ++op) {
+    if (!batch.ops.empty() && FillsTask(meter.spent())) {
+      is_full = true;
+      break;
+    }
     if (evaluator_->AnswerRepeated(object, *op)) continue;
     if (evaluator_->RefuseIfOvertaken(object, *op)) continue;
     changed |= AddToBatch(object, batch, std::move(*op));
   }
   queue_->PutBack(object, {std::make_move_iterator(op), std::make_move_iterator(ops.end())});
-  if (Evaluator::ReadsTooMuch(object)) {
-    batch.ops.back()->pieces = Op::Pieces::kSeveral;
-    queue_->PutBack(object, std::move(batch.ops));
-    object.ForgetDecoded();
-    return StartNext(object);
-  }
+  if (is_full) core_->scheduler->OnProgress(object);
+  if (Evaluator::TookTooLong(object)) return RetryInSlices(object, std::move(batch.ops));
   if (object.decoded.elements.gave_up()) {
     Op::TooLarge& too_large = batch.ops.back()->too_large;
     too_large = std::max(too_large, Op::TooLarge::kSuspected);
@@ -164,7 +167,7 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     queue_->PutBack(object, std::move(batch.ops));
     return copier_->Replace(object, object.decoded.elements.status());
   }
-  if (op != ops.end()) SOMETIMES(kBatchCutByWindow);
+  if (op != ops.end() && !is_full) SOMETIMES(kBatchCutByWindow);
   if (!changed || object.decoded.state.stamp_ms == model::kNoTime)
     object.decoded.state.stamp_ms = stamp;
   if (changed) return Propose(object, std::move(batch));
@@ -176,6 +179,21 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     return reader_->Start(object, std::move(batch.ops));
   }
   if (object.HasQueued()) StartNext(object);
+}
+
+// Undoes a batch whose last request has taken too long. The requests before it form a new batch.
+void Writer::RetryInSlices(Object& object, std::vector<OpPtr> ops) {
+  Op& last = *ops.back();
+  const bool starts_now = ops.size() == 1 && last.writes;
+  if (last.HoldsQueue()) {
+    last.slices = Op::Slices::kNeeded;
+  } else {
+    last.pieces = Op::Pieces::kSeveral;
+  }
+  queue_->PutBack(object, std::move(ops));
+  evaluator_->Reset(object);
+  if (starts_now) return long_writes_->Start(object, /*confirmed=*/false);
+  queue_->Reschedule(object);
 }
 
 // Evaluates the request and adds it to the batch. Returns true if the request needs an entry. A
@@ -272,7 +290,8 @@ ValuePtr Writer::MakeValue(Object& object) {
   if (!model::HasElements(object.decoded.state)) return value;
   value->elements =
       HasElements(object.log().chosen_value()) ? Value::Elements::kChanged : Value::Elements::kAll;
-  value->effects = Encode(object.decoded.elements.Batch());
+  value->effects = object.decoded.effects.has_value() ? std::move(*object.decoded.effects)
+                                                      : Encode(object.decoded.elements.Batch());
   return value;
 }
 

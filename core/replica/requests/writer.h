@@ -18,8 +18,8 @@ Value::Expiry ExpiryOf(const model::StoredKeys& keys);
 class Writer {
  public:
   Writer(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,
-         RequestQueue* queue, Evaluator* evaluator, Reader* reader, const Fairness* fairness,
-         Delegation* delegation)
+         RequestQueue* queue, Evaluator* evaluator, Reader* reader, LongWrites* long_writes,
+         const Fairness* fairness, Delegation* delegation)
       : core_(core),
         clock_(clock),
         objects_(objects),
@@ -27,6 +27,7 @@ class Writer {
         queue_(queue),
         evaluator_(evaluator),
         reader_(reader),
+        long_writes_(long_writes),
         fairness_(fairness),
         delegation_(delegation) {}
 
@@ -43,6 +44,7 @@ class Writer {
 
  private:
   void TryBatch(Object& object, std::vector<OpPtr> ops);
+  void RetryInSlices(Object& object, std::vector<OpPtr> ops);
   bool AddToBatch(Object& object, Batch& batch, OpPtr op);
   void Propose(Object& object, Batch batch);
   ValuePtr MakeValue(Object& object);
@@ -58,6 +60,7 @@ class Writer {
   RequestQueue* queue_;
   Evaluator* evaluator_;
   Reader* reader_;
+  LongWrites* long_writes_;
   const Fairness* fairness_;
   Delegation* delegation_;
 };

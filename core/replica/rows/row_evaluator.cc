@@ -34,7 +34,8 @@ bool SuitsRow(const Request& request, const ShardOptions& options) {
     if ((spec.flags & (model::kFlagRandom | model::kFlagWaits)) != 0) return false;
     if (spec.group != model::CommandGroup::kString && spec.group != model::CommandGroup::kGeneric)
       return false;
-    if (model::IsLookAt(command)) return false;
+    // LCS takes quadratic time, and a row cannot evaluate it in slices.
+    if (model::IsLookAt(command) || spec.name == "lcs") return false;
   }
   return request.unchanged.empty() && request.object.size() <= kRowNameBytesMax &&
          BytesOf(request) <= ValueBytesMax(options);

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/slices.h"
 #include "tests/core/elements/map_view.h"
 
 namespace paxosstore {
@@ -266,24 +267,19 @@ TEST(ElementOverlayTest, ClearingAllNeedsNothingOfTheBaseAnyMore) {
   EXPECT_EQ(overlay.Batch(), (ElementBatch{true, {{ElementOp::Kind::kPut, "d", "4"}}}));
 }
 
-class CountingPace final : public ReadPace {
- public:
-  explicit CountingPace(int most) : left_(most) {}
-  bool ReadOn() override { return left_-- > 0; }
-
- private:
-  int left_;
-};
-
-TEST(ElementOverlay, AsksInBetweenWhetherItMayReadOn) {
+TEST(ElementOverlay, PausesBetweenElementsUntilItsTaskIsDropped) {
   ElementMap base;
   for (char c = 'a'; c < 'k'; ++c) base[std::string(1, c)] = "v";
   const MapView view(&base);
-  for (const auto& [asked, read] : std::vector<std::pair<int, size_t>>{{0, 3}, {1, 6}, {9, 10}}) {
-    CountingPace pace(asked);
+  for (const auto& [slices, read] : std::vector<std::pair<int, size_t>>{{1, 3}, {2, 6}, {4, 10}}) {
     ElementOverlay overlay(&view);
-    overlay.SetPace(3, &pace);
-    EXPECT_EQ(Scanned(overlay, "", "").size(), read);
+    overlay.SetPace(3);
+    size_t scanned = 0;
+    {
+      SlicedTask task([&] { scanned = Scanned(overlay, "", "").size(); });
+      for (int i = 1; i <= slices; ++i) EXPECT_EQ(task.RunSlice(), i < 4);
+    }
+    EXPECT_EQ(scanned, read);
     EXPECT_EQ(absl::IsResourceExhausted(overlay.status()), read < 10);
     EXPECT_EQ(overlay.Get("a").has_value(), read == 10) << "after that it reads nothing more";
   }
@@ -293,7 +289,8 @@ TEST(ElementOverlay, ALargeElementCountsAsSeveral) {
   const ElementMap base = {{"a", std::string(10'000, 'x')}, {"b", "v"}};
   const MapView view(&base);
   ElementOverlay overlay(&view);
-  overlay.SetPace(10, nullptr);
+  overlay.SetPace(10);
+  WorkLimit limit(paxsim::Seconds(1));
   EXPECT_EQ(Scanned(overlay, "", "").size(), 1u);
   EXPECT_TRUE(absl::IsResourceExhausted(overlay.status()));
 }
