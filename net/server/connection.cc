@@ -10,6 +10,7 @@
 #include "core/base/decision.h"
 #include "core/base/overwrite.h"
 #include "core/base/planted_bug.h"
+#include "core/base/slices.h"
 #include "core/base/threshold.h"
 #include "core/cluster/placement.h"
 #include "core/model/command_table.h"
@@ -314,6 +315,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   if (session_.database != 0 || !core_->node.declarations.routing.empty())
     BindScriptToDatabase(*core_, session_.database, argv);
   if (session_.transaction.open && !IsAboutTransactions(argv[0])) {
+    if (IsKeylessScript(argv)) return RunKeylessScript(std::move(argv), {});
     return Fill(Reserve(), session_.transaction.Queue(*core_, std::move(argv)));
   }
   if (session_.subscriptions > 0 && session_.protocol == 2 && !IsForListeners(argv[0])) {
@@ -335,6 +337,7 @@ void Connection::Run(std::vector<std::string>& argv) {
   const RequestId id = std::exchange(session_.request_id, std::nullopt).value_or(RequestId());
   if (PLANTED_BUG(kRequestNameKept) && id.client != ClientId(0)) session_.request_id = id;
   if (turned_away_) return TurnAway();
+  if (IsKeylessScript(argv)) return RunKeylessScript(std::move(argv), id);
   Request& request = core_->next_request;
   request.id = id;
   request.restores = session_.restores;
@@ -384,17 +387,8 @@ void Connection::RunServer(const ServerCommand& command, const std::vector<std::
 void Connection::RunData(std::vector<std::string>& argv, Request& request) {
   request.commands.resize(1);
   model::Command& command = request.commands[0];
-  if (auto reply = ParseClientCommand(*core_, argv, command)) {
-    if (!model::HasMessages(*reply)) return Fill(Reserve(), *std::move(reply));
-    if (request.id.IsNamedByClient())
-      return Fill(Reserve(), CannotBeNamedError("a script that publishes and has no keys"));
-    // A script without keys has run already, but its messages must follow the earlier commands.
-    barrier_ = [this, held = *std::move(reply)]() mutable {
-      PublishAttached(*core_, *this, /*is_repeat=*/false, held);
-      Fill(Reserve(), std::move(held));
-    };
-    return SchedulePump();
-  }
+  if (auto reply = ParseClientCommand(*core_, argv, command))
+    return Fill(Reserve(), *std::move(reply));
   counts_ = &core_->command_stats.Of(*command.spec);
   ++counts_->calls;
   Overwrite(session_.last_command_name, command.spec->name);
@@ -407,6 +401,35 @@ void Connection::RunData(std::vector<std::string>& argv, Request& request) {
   if (!core_->backend->QuorumReachable(*object)) return AnswerNow(ClusterDownError());
   Overwrite(request.object, *object);
   Submit(request);
+}
+
+// Runs the script in slices, the first of them at once. Later commands wait for the last slice.
+void Connection::RunKeylessScript(std::vector<std::string> argv, const RequestId& id) {
+  const auto task =
+      std::make_shared<SlicedTask>([this, self = Ptr(this), argv = std::move(argv), id]() mutable {
+        model::Command unused;
+        Reply reply = session_.transaction.open
+                          ? session_.transaction.Queue(*core_, std::move(argv))
+                          : *ParseClientCommand(*core_, argv, unused);
+        if (closed_) return;
+        if (!model::HasMessages(reply)) return Fill(Reserve(), std::move(reply));
+        if (id.IsNamedByClient())
+          return Fill(Reserve(), CannotBeNamedError("a script that publishes and has no keys"));
+        // The script has run already, but its messages must follow the earlier commands.
+        barrier_ = [this, held = std::move(reply)]() mutable {
+          PublishAttached(*core_, *this, /*is_repeat=*/false, held);
+          Fill(Reserve(), std::move(held));
+        };
+        SchedulePump();
+      });
+  if (!task->RunSlice()) return;
+  in_line_ = true;
+  core_->long_scripts.Add([self = Ptr(this), task] {
+    if (!self->closed_ && task->RunSlice()) return true;
+    self->in_line_ = false;
+    self->SchedulePump();
+    return false;
+  });
 }
 
 void Connection::RunOnManyObjects(const model::Command& command, const RequestId& id) {

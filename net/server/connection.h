@@ -79,6 +79,7 @@ class Connection final
   void RunServer(const ServerCommand& command, const std::vector<std::string>& argv);
   // Parses the data command in `argv` into `request`, and starts it.
   void RunData(std::vector<std::string>& argv, Request& request);
+  void RunKeylessScript(std::vector<std::string> argv, const RequestId& id);
   void RunOnManyObjects(const model::Command& command, const RequestId& id);
   void Submit(Request& request);
   void SubmitWaiting(Request request);
@@ -132,7 +133,7 @@ class Connection final
   // The number of commands that may still start before the connection has to ask the overload
   // control (admission.h) for another turn.
   uint32_t turn_left_ = 0;
-  // Whether the command in `argv_` waits in the admission queue.
+  // Whether the command in `argv_` waits in the admission queue, or for its next slice.
   bool in_line_ = false;
   // Whether the current command is being refused because of overload.
   bool turned_away_ = false;

@@ -15,6 +15,7 @@
 #include "absl/container/btree_map.h"
 #include "absl/container/btree_set.h"
 #include "absl/functional/any_invocable.h"
+#include "core/base/slice_queue.h"
 #include "core/model/reply.h"
 #include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
@@ -156,6 +157,10 @@ struct alignas(kCacheLine) ServerCore {
   // The pub/sub subscriptions of this loop's clients. They are locked because other loops read
   // them: inside MULTI, a PUBLISH has to return its subscriber count synchronously.
   Locked<Subscriptions> subscriptions;
+  // The scripts without keys that have not finished in their first slice.
+  SliceQueue long_scripts{[this](Duration delay, std::function<void()> slice) {
+    executor->After(delay, std::move(slice));
+  }};
 };
 
 // The state that all loops share. Any loop may use it.

@@ -25,11 +25,14 @@ int64_t NextKeylessTimeUs(ServerCore& core) {
 
 }  // namespace
 
+bool IsScriptCommand(std::string_view name) {
+  const model::CommandSpec* const spec = model::FindCommand(name);
+  return spec != nullptr && spec->group == model::CommandGroup::kScripting;
+}
+
 void BindScriptToDatabase(const ServerCore& core, uint32_t database,
                           std::vector<std::string>& argv) {
-  if (argv.size() < 3 || argv[2] != "0") return;
-  const model::CommandSpec* const spec = model::FindCommand(argv[0]);
-  if (spec == nullptr || spec->group != model::CommandGroup::kScripting ||
+  if (!IsKeylessScript(argv) ||
       (database == 0 && !core.node.declarations.routing.Uses(ObjectOfDatabase(0))))
     return;
   argv[2].assign(1, '1');
@@ -38,9 +41,7 @@ void BindScriptToDatabase(const ServerCore& core, uint32_t database,
 
 std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std::string>& argv,
                                                model::Command& command) {
-  const bool no_keys = argv.size() > 2 && std::string_view(argv[2]) == "0";
-  const model::CommandSpec* const spec = no_keys ? model::FindCommand(argv[0]) : nullptr;
-  if (spec == nullptr || spec->group != model::CommandGroup::kScripting) {
+  if (!IsKeylessScript(argv)) {
     std::optional<model::Reply> error = model::ParseCommandInto(argv, command);
     if (error.has_value() && error->kind == model::Reply::Kind::kError)
       core.command_stats.CountRejected(argv[0]);
@@ -51,6 +52,7 @@ std::optional<model::Reply> ParseClientCommand(ServerCore& core, std::vector<std
     }
     return error;
   }
+  const model::CommandSpec* const spec = model::FindCommand(argv[0]);
   ++core.command_stats.Of(*spec).calls;
   argv.erase(argv.begin());
   const int64_t time_us =

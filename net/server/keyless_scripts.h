@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/model/command.h"
@@ -12,6 +13,11 @@
 namespace paxosstore::net {
 
 struct ServerCore;
+
+bool IsScriptCommand(std::string_view name);
+inline bool IsKeylessScript(const std::vector<std::string>& argv) {
+  return argv.size() > 2 && std::string_view(argv[2]) == "0" && IsScriptCommand(argv[0]);
+}
 
 // If `argv` is a script without keys and `database` is one object, gives the script a placeholder
 // key. It then runs on that object, and can use all keys of the database.
