@@ -30,6 +30,14 @@ class Libraries(ApplicationTest):
     def test_bee_queue(self):
         self.finish(self.start('prefixes: "bq:"', "node", "bee_queue_check.js"))
 
+    def test_bulk_operations_with_5000_jobs(self):
+        self.start_cluster()
+        programs = [*(("node", "js", name) for name in ("bullmq", "bullmq_flow", "bull", "bee_queue")),
+                    (sys.executable, "py", "rq"), (sys.executable, "py", "celery"), ("ruby", "rb", "sidekiq")]
+        for database, (interpreter, extension, library) in enumerate(programs, start=1):
+            url = self.url(1, database)
+            self.finish(self.launch([interpreter, PROGRAMS / f"bulk_jobs.{extension}", url, library], REDIS_URL=url))
+
     def test_bottleneck(self):
         self.finish(self.start('prefixes: "b_"', "node", "bottleneck_check.js"))
 

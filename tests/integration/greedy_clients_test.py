@@ -94,7 +94,7 @@ class GreedyClients(RealNodesTest):
 
         deadline = time.monotonic() + TIMEOUT
         while True:
-            with socket.create_connection(("127.0.0.1", self.nodes.port), timeout=SLOWNESS) as gone:
+            with socket.create_connection(("127.0.0.1", self.nodes.port), timeout=min(SLOWNESS, 3)) as gone:
                 gone.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
                 gone.sendall(resp.encode(("BLPOP", "queue", 0)))
                 while blocked() == 0 and not select.select([gone], [], [], 0.05)[0]:

@@ -185,7 +185,7 @@ TEST_F(ServerTest, TheCommandsOfAClientThatDoesNotReadWait) {
 TEST_F(ServerTest, RepliesPastTheHardLimitCloseTheConnection) {
   ServerOptions options;
   options.output_pause_bytes = 100'000;
-  options.output_bytes_max = 200'000;
+  options.memory_max = 200'000;
   StartServer(options);
   auto writer = Connect();
   const std::string value(100'000, 'v');
@@ -194,7 +194,7 @@ TEST_F(ServerTest, RepliesPastTheHardLimitCloseTheConnection) {
   Tcp::socket deaf(loop_.context());
   deaf.connect({boost::asio::ip::address_v4::loopback(), server_->port()});
   std::string commands;
-  constexpr size_t kGets = 200;
+  constexpr size_t kGets = 100;
   for (size_t i = 0; i < kGets; ++i) commands += "GET k\r\n";
   // The replies are held back until all commands have started. Otherwise the server could stop
   // taking commands after the first large reply, and would never reach its hard limit on output.
@@ -203,9 +203,8 @@ TEST_F(ServerTest, RepliesPastTheHardLimitCloseTheConnection) {
   ASSERT_TRUE(RunUntil(loop_, [&] { return backend_.held.size() == kGets; }));
   backend_.hold = false;
   while (!backend_.held.empty()) backend_.Release(0);
-  ASSERT_TRUE(RunUntil(loop_, [&] {
-    return lines_.str().find("it does not read its replies") != std::string::npos;
-  }));
+  ASSERT_TRUE(RunUntil(
+      loop_, [&] { return lines_.str().find("resp.memory_max is used up") != std::string::npos; }));
   EXPECT_TRUE(Says(*writer, "PING\r\n", "+PONG\r\n"));
   EXPECT_TRUE(Says(*writer, "CLIENT KILL ID 2\r\n", ":0\r\n")) << "it is gone";
 }

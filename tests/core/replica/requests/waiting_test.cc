@@ -286,6 +286,31 @@ TEST(Waiting, AStoreFailureDuringADismissalEndsEachWaiterOnce) {
   EXPECT_EQ(outcomes, (std::vector{Outcome::kUnknown, Outcome::kRefused}));
 }
 
+TEST(Waiting, AWriteToAnotherKeyCausesNoRead) {
+  PatientReplica replica;
+  replica.Wait("BLPOP {t}l 0", 1);
+  const uint64_t reads = replica.core.stats.quick_reads;
+  for (const char* write : {"RPUSH {t}a x", "SET {t}b v", "DEL {t}a", "DEL {t}b", "SET {t}b v"})
+    replica.Push(write);
+  EXPECT_EQ(replica.core.stats.quick_reads, reads);
+}
+
+TEST(Waiting, AGroupsWaiterEndsHoweverItsStreamIsRemoved) {
+  for (const char* other : {"GET {t}a", "MSET {t}a 1 {t}b 1"}) {
+    for (const char* removal :
+         {"DEL {t}s", "RENAME {t}s {t}r", "SET {t}s v", "XGROUP DESTROY {t}s g",
+          "EVAL redis.call('del','{t}s');redis.call('mset','{t}x',1,'{t}y',1) 1 {t}s"}) {
+      PatientReplica replica;
+      replica.Push(other);
+      replica.Push("XGROUP CREATE {t}s g $ MKSTREAM");
+      const std::string& answer = replica.Wait("XREADGROUP GROUP g c BLOCK 0 STREAMS {t}s >", 1);
+      ASSERT_EQ(answer, "");
+      replica.Push(removal);
+      EXPECT_NE(answer, "") << other << ", " << removal;
+    }
+  }
+}
+
 TEST(Waiting, ATransactionNeverWaits) {
   PatientReplica replica;
   EXPECT_EQ(replica.Wait("BLPOP l 0", /*waiter=*/0), "(nil)");

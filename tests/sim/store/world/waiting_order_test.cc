@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "core/base/cost.h"
 #include "core/replica/context/shard_options.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/world/cluster.h"
@@ -94,6 +95,36 @@ TEST(FairWaiters, AReplicaDoesNotKeepPassingOnTheWaitersOfASilentNode) {
   QueueWorkers cluster(6, {n4, n5});
   cluster.Pause(n5);
   EXPECT_LE(cluster.Push(10), 1);
+}
+
+// Returns the declared cost of ten writes beside `count` waiters at `node`, each on another key of
+// the object. Then checks that the last waiter is still woken.
+Duration CostBesideWaiters(NodeId node, uint64_t count) {
+  QueueWorkers cluster(4, {});
+  cluster.Ask(n1, "MSET {k}a 1 {k}b 1");
+  const auto answered = std::make_shared<int>(0);
+  for (uint64_t i = 1; i <= count; ++i) {
+    cluster.HostOf(node, "k").Submit(
+        {"k", {MakeCommand("BLPOP {k}" + std::to_string(i) + " 0")}, {}, i},
+        [answered](const Result&) { ++*answered; });
+  }
+  cluster.RunFor(Milliseconds(200));
+  const CostMeter meter;
+  for (int i = 0; i < 10; ++i) {
+    EXPECT_EQ(cluster.Ask(n1, "SET {k}a v"), "OK");
+    cluster.RunFor(Milliseconds(10));
+  }
+  const Duration cost = meter.spent();
+  cluster.Ask(n1, "RPUSH {k}" + std::to_string(count) + " job");
+  cluster.RunFor(Milliseconds(100));
+  EXPECT_EQ(*answered, 1);
+  return cost;
+}
+
+TEST(IdleWaiters, DoNotAddToTheCostOfWritesToOtherKeys) {
+  for (const NodeId node : {n1, n2, n4})
+    EXPECT_LT(CostBesideWaiters(node, 1000).ns, CostBesideWaiters(node, 10).ns * 3 / 2)
+        << ToString(node);
 }
 
 INSTANTIATE_TEST_SUITE_P(FairWaiters, PlantedBugCases,
