@@ -33,8 +33,6 @@ inline constexpr paxsim::Duration kElementWriteCost = paxsim::Nanoseconds(1'000)
 inline constexpr paxsim::Duration kElementCopyCost = paxsim::Nanoseconds(50);
 // The cost of one instruction of a Lua script.
 inline constexpr paxsim::Duration kScriptStepCost = paxsim::Nanoseconds(5);
-// The cost of the server's side of one TLS handshake.
-inline constexpr paxsim::Duration kHandshakeCost = paxsim::Microseconds(1'000);
 
 }  // namespace paxosstore
 
