@@ -34,6 +34,7 @@ void EventQueue::Kill(ActorId actor) {
   Resume(actor);
   actors_[actor.value()].life = actors_[actor.value()].life.Next();
   actors_[actor.value()].busy_until = kNeverBusy;
+  if (actor == running_) running_slowness_ = 0;
   // A work's destructor may call back into the queue; each is destroyed after its slot is free.
   for (size_t i = 0; i < slots_.size(); ++i) {
     const Slot& slot = slots_[i];
