@@ -103,6 +103,15 @@ TEST_F(ServerTest, TheErrorOfAScriptWithoutKeysIsOneOfTheReplies) {
                    "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n-no\r\n"));
 }
 
+TEST_F(ServerTest, ALongScriptWithoutKeysDelaysOnlyItsOwnConnection) {
+  const std::string script = "EVAL \"for i=1,2e7 do end return 7\" 0\r\n";
+  auto slow = Connect(), other = Connect();
+  EXPECT_TRUE(Says(*slow, "PING\r\n" + script, "+PONG\r\n"));
+  EXPECT_TRUE(Says(*other, "PING\r\n", "+PONG\r\n"));
+  EXPECT_TRUE(
+      Says(*slow, "MULTI\r\n" + script + "EXEC\r\n", ":7\r\n+OK\r\n+QUEUED\r\n*1\r\n:7\r\n"));
+}
+
 TEST_F(ServerTest, AKeyIsWatchedOnceUntilItIsLetGo) {
   auto wire = Connect();
   EXPECT_TRUE(Says(*wire, "WATCH a a\r\nWATCH a\r\nUNWATCH\r\nWATCH a\r\n",

@@ -373,6 +373,22 @@ TEST_F(ForwarderTest, RefusesBlockedRequestsWhenNoReplicaServesTheirObject) {
   EXPECT_EQ(answer_->outcome, Outcome::kRefused);
 }
 
+TEST_F(ForwarderTest, ProgressExtendsTheTimeoutOfAWriteUpToALimit) {
+  Ask({"SET", "k", std::string(20'000, 'x')});
+  const Question first = Next();
+  const auto report_for = [&](Duration time) {
+    for (; time > Duration(); time = time - Milliseconds(40)) {
+      network_.Answer(first, {}, /*at_work=*/true);
+      Run(Milliseconds(40));
+    }
+  };
+  report_for(Seconds(9));
+  EXPECT_TRUE(network_.asked.empty());
+  EXPECT_FALSE(answer_.has_value());
+  report_for(Seconds(26));
+  EXPECT_EQ(answer_.value().outcome, Outcome::kUnknown);
+}
+
 TEST_F(ForwarderTest, WaitsForALongReadWhileItsReplicaIsAtWork) {
   Ask({"HVALS", "k"});
   const Question first = Next();

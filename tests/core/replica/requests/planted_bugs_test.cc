@@ -27,6 +27,8 @@ INSTANTIATE_TEST_SUITE_P(
         {"kTokenFloorNotRaised", "Evaluator.AFirstAttemptThatComesAfterItsRetryDoesNothing"},
         {"kFutureTokenAccepted", "Evaluator.ATokenFromTheFutureHarmsNobodyElse"},
         {"kExpiresWhileQueued", "Evaluator.ARequestDoesNotExpireWhileItIsQueued"},
+        {"kWritesHoldThread", "LongWrites.OnlyRequestsForTheSameObjectWait"},
+        {"kLongWriteOnOldEntry", "LongWrites.AWriteStartsOverIfAnotherEntryIsChosen"},
         {"kReadWithoutMajority", "Reader.AsksAMajorityBeforeItAnswers"},
         {"kTimeoutReportedAsRefusal", "Deadlines.OnlyWhatWasNotProposedIsRefused"},
         {"kDeadlinesAskedOnce", "Deadlines.OnlyWhatWasNotProposedIsRefused"},

@@ -1,4 +1,4 @@
-paxosstore_test(sim_history_test SOURCES command_fuzz_test.cc mutated_history_test.cc narrowed_history_test.cc reference_test.cc search_test.cc witness_test.cc
+paxosstore_test(sim_history_test SOURCES aborted_commands_test.cc command_fuzz_test.cc mutated_history_test.cc narrowed_history_test.cc reference_test.cc search_test.cc witness_test.cc
   LIBRARIES sim_history sim_history_file sim_workload paxsim_base LABELS unit property)
 paxosstore_test(sim_history_file_test SOURCES export_test.cc history_file_test.cc random_history.cc
   LIBRARIES sim_history_export sim_history_file rapidcheck LABELS unit property)
