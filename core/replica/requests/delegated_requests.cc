@@ -91,6 +91,9 @@ std::vector<Op*> DelegatedRequests::Select(Object& object, EntryId known) {
     const bool goes = merges || (is_free && !follows(inside) && CanBeDelegated(*op));
     AddConnections(*op, merges ? inside : outside);
     if (!goes) continue;
+    op->evaluation.reset();
+    op->slices = Op::Slices::kNo;
+    op->confirmed = false;
     const std::vector<model::Command>& own = op->request.commands;
     commands += own.size();
     bytes += BytesOf(op->request);

@@ -110,6 +110,10 @@ void Delegation::Start(Object& object) {
   const Duration most = std::min(kOwnerTimeoutMost, core_->options.request_timeout / 4);
   round.timeout = std::min(std::max(kOwnerTimeoutLeast, state.round_time * 2) * factor, most) +
                   TimeToWrite(bytes) * 2;
+  // An owner that is far away or has long queues needs two round trips for its first entry.
+  if (const Duration far = members_->health.ResendTimeout(round.owner);
+      far > core_->options.resend_after)
+    round.timeout = std::max(round.timeout, far * 5 / 4);
   if (BUGGIFY(kOwnerSuspectedEarly)) round.timeout = state.round_time / 4;
   round.resend_at = round.begun + std::max(round.timeout * 2, core_->options.resend_after);
   DECISION(object.name, "delegates {} requests to node {}, which must show progress within {}",
@@ -197,7 +201,9 @@ void Delegation::OnTimer(const std::string& name) {
     return core_->seam.owner_link->IsFetching(call.second.number);
   };
   // A claim shows that the owner is busy with a long write, or has to wait for another replica.
-  if (object->IsClaimed() || std::ranges::any_of(round.calls, is_fetching)) {
+  // While this replica applies a large entry, the owner is likely to do the same.
+  if (object->IsClaimed() || object->IsApplying() ||
+      std::ranges::any_of(round.calls, is_fetching)) {
     round.progress_at = now;
     round.resend_at = std::max(round.resend_at, now + kOwnerTimeoutLeast);
     round.timeout = std::max(round.timeout, kOwnerTimeoutLeast);
