@@ -14,6 +14,9 @@ if(has_avx2 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERS
   set_tests_properties(tools_bench_instructions_test PROPERTIES LABELS "e2e;tools" TIMEOUT ${SECONDS_300})
   add_test(NAME tools_bench_instructions_nightly CONFIGURATIONS Nightly COMMAND ${check})
   set_tests_properties(tools_bench_instructions_nightly PROPERTIES LABELS "nightly;tools" PROCESSORS 2 TIMEOUT ${SECONDS_900})
+  add_test(NAME tools_bench_growth_nightly CONFIGURATIONS Nightly
+    COMMAND Python3::Interpreter "${CMAKE_SOURCE_DIR}/tools/bench/growth" --bin $<TARGET_FILE_DIR:paxosstored>)
+  set_tests_properties(tools_bench_growth_nightly PROPERTIES LABELS "nightly;tools" TIMEOUT ${SECONDS_900})
   paxosstore_script_test(build_size_test Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/build_size_test.py" "${CMAKE_BINARY_DIR}")
   add_dependencies(tests_tools paxosstored paxsim_library)
 endif()

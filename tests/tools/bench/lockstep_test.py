@@ -1,4 +1,4 @@
-"""Tests how tools/bench/instructions reads a profile and judges budgets."""
+"""Tests how tools/bench/instructions reads a profile and judges budgets, and how tools/bench/growth judges costs."""
 
 import os
 import sys
@@ -8,7 +8,7 @@ sys.dont_write_bytecode = True
 TOOLS = os.path.abspath(os.path.join(__file__, "..", "..", "..", "..", "tools"))
 sys.path[:0] = [TOOLS, os.path.join(TOOLS, "bench")]
 
-from lockstep import report  # noqa: E402
+from lockstep import growth, report  # noqa: E402
 from lockstep.callgrind import Cost, Profile  # noqa: E402
 
 PROFILE = """\
@@ -58,6 +58,20 @@ class BudgetTest(unittest.TestCase):
 
     def test_counting_nothing_fails(self):
         self.assertIn("broken", self.violations(instructions=0))
+
+
+class GrowthTest(unittest.TestCase):
+    def test_a_cost_may_follow_a_logarithm_the_traffic_or_the_documented_size(self):
+        constant, linear = growth.parse("# A comment\n1 HLEN hash\n\nvalue SORT list")
+        for case, varied, large, expected in [
+                (constant, "value", (25, 25, 10), []),
+                (constant, "value", (40, 10, 10), ["instructions"]),
+                (constant, "value", (10, 40, 10), ["written_bytes"]),
+                (constant, "value", (1000, 1000, 1000), []),
+                (linear, "value", (2500, 10, 10), []),
+                (linear, "value", (10_000, 10, 1000), ["instructions"]),
+                (linear, "keys", (40, 10, 10), ["instructions"])]:
+            self.assertEqual(growth.excesses(case, [varied], growth.Cost(10, 10, 10), growth.Cost(*large)), expected, large)
 
 
 if __name__ == "__main__":

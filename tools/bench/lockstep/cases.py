@@ -34,6 +34,8 @@ COMMANDS = {
     "HSET": (lambda n, draw: ("HSET", key(n % OBJECTS), key(n), value(draw)), rb":[01]\r"),
     "LPUSH": (lambda n, draw: ("LPUSH", key(n % OBJECTS), value(draw)), rb":\d"),
     "ZADD": (lambda n, draw: ("ZADD", key(n % OBJECTS), str(draw.randrange(10**9)), key(n)), rb":[01]\r"),
+    "ZADD 100": (lambda n, draw: ("ZADD", key(0), *(word for i in range(100 * n, 100 * n + 100) for word in (str(i), key(i)))), rb":100\r"),
+    "ZREMRANGEBYRANK": (lambda n, draw: ("ZREMRANGEBYRANK", key(0), "1", "10000"), rb":10000\r"),
 }
 
 
@@ -52,6 +54,7 @@ def least_recent_keys(_draw, written):
 @dataclasses.dataclass(frozen=True)
 class Case:
     command: str = "SET"
+    fill: str = None  # This command writes the initial data, unless `command` does.
     choose: object = known_keys
     keys: int = KEYS  # This many keys or elements are written first.
     clients: int = CLIENTS
@@ -85,10 +88,11 @@ CASES = {
     "set-spread": Case(serving=3),
     "set-dead": Case(choose=new_keys, fault=SteppedCluster.kill_last),
     "set-slow": Case(choose=new_keys, fault=SteppedCluster.slow_down_last, warm_up=0, operations=6 * WAVE),
-    "get": Case("GET"),
+    "get": Case("GET", fill="SET"),
     "hset": Case("HSET", keys=2000, operations=2 * WAVE),
     "lpush": Case("LPUSH", keys=2000, operations=2 * WAVE),
     "zadd": Case("ZADD", keys=2000, operations=2 * WAVE),
+    "zremrange": Case("ZREMRANGEBYRANK", fill="ZADD 100", keys=200, warm_up=0, operations=1),
     # The number of keys grows fourfold, so tables that double are equally full at both readings.
     "memory": Case(choose=new_keys, keys=0, warm_up=25 * WAVE, operations=75 * WAVE, segment_size="64MiB", measures_memory=True),
 }
@@ -137,7 +141,7 @@ def measure(case, binary, preload, parent):
     with tempfile.TemporaryDirectory(dir=parent) as folder, SteppedCluster(folder) as cluster:
         cluster.start(case.nodes, case.settings(), [binary] if case.measures_memory else [*callgrind.COMMAND, binary], environment)
         clients = _Clients(cluster, draw, case.serving)
-        clients.run("SET" if case.command == "GET" else case.command, written)
+        clients.run(case.fill or case.command, written)
         if case.fault:
             case.fault(cluster)
         clients.run(case.command, itertools.islice(numbers, case.warm_up), case.clients, case.pipeline)

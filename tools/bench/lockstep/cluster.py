@@ -12,7 +12,7 @@ import time
 from live import config
 from live.cluster import ClusterError, Node
 
-RUN, WAKE_THREAD, START_COUNTING, DUMP_COUNTS = range(4)  # These are the kinds of `Command` in preload.cc.
+RUN, WAKE_THREAD, START_COUNTING, DUMP_COUNTS, LOG_TOTALS = range(5)  # These are the kinds of `Command` in preload.cc.
 MICROSECOND, MILLISECOND, SECOND = 10**3, 10**6, 10**9
 ROUND = 200 * MICROSECOND  # A write takes two rounds.
 ROUNDS_MAX = 5000
@@ -92,6 +92,17 @@ class SteppedNode:
 
     def uses_disk(self):
         return self._wake_ups > 0
+
+    def instructions(self):
+        """Returns how many instructions all threads have executed while counting. This is much faster than a dump."""
+        with open(self.node.log, "rb") as log:
+            log.seek(0, os.SEEK_END)
+            self.command(LOG_TOTALS, 0)
+            return sum(map(int, re.findall(rb"\nevents-\d+: (\d+)", log.read())))
+
+    def written_bytes(self):
+        """Returns the bytes that the node has written to files and to the driver. Linux does not count `send` here."""
+        return int(re.search(r"wchar: (\d+)", (self._proc / "io").read_text())[1])
 
     def resident_bytes(self):
         return int(re.search(r"Anonymous: +(\d+) kB", (self._proc / "smaps_rollup").read_text())[1]) * 1024

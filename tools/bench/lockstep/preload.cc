@@ -37,7 +37,7 @@ constexpr uint64_t kWakeUpsMax = 1 << 16;
 
 // The driver sends this command, and the node replies with its number of delayed wake-ups.
 struct Command {
-  enum : int64_t { kRun, kWakeThread, kStartCounting, kDumpCounts } kind;
+  enum : int64_t { kRun, kWakeThread, kStartCounting, kDumpCounts, kLogTotals } kind;
   int64_t now;
 };
 
@@ -91,6 +91,8 @@ int Wake(void* function, void* object) {
       CALLGRIND_ZERO_STATS;
     } else if (command.kind == Command::kDumpCounts) {
       CALLGRIND_DUMP_STATS;
+    } else if (command.kind == Command::kLogTotals) {
+      VALGRIND_MONITOR_COMMAND("status internal");
     } else {
       return command.kind == Command::kRun;
     }
