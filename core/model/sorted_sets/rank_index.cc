@@ -7,6 +7,7 @@
 #include "core/base/codec.h"
 #include "core/base/imports.h"
 #include "core/base/threshold.h"
+#include "core/elements/element_batch.h"
 
 namespace paxosstore::model {
 namespace {
@@ -94,6 +95,7 @@ void RankIndex::Added(std::string_view position, uint64_t size) {
 void RankIndex::Removed(std::span<const std::string> names) {
   std::vector<std::string_view> marked;
   for (const std::string_view name : names) {
+    SpendOnCopy(name.size());
     if (LevelOf(name.substr(1)) > 0) marked.push_back(name.substr(1));
   }
   for (uint32_t level = 1; level <= levels_; ++level) {

@@ -6,6 +6,7 @@
 
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/elements/element_batch.h"
 
 namespace paxosstore::model {
 namespace {
@@ -68,6 +69,7 @@ void SortedSet::RemoveRun(std::span<const std::string> run) {
   std::vector<std::string> members;
   members.reserve(run.size());
   for (const std::string_view stored : run) {
+    SpendOnCopy(stored.size());
     members.emplace_back(stored.substr(1 + kScoreBytes));
     DECISION(CurrentObject(), "removes member {} with score {} from {}", members.back(),
              DecodeScore(stored.substr(1)), key_);

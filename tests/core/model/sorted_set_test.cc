@@ -54,12 +54,14 @@ class StoredSortedSet {
     const Evaluation result = Evaluate(std::get<Command>(ParseCommand(argv)), head_, overlay);
     EXPECT_NE(result.reply.kind, Reply::Kind::kError) << ToString(result.reply);
     writes_ = overlay.Batch().ops.size();
+    written_bytes_ = BytesOf(overlay.Batch());
     ApplyTo(overlay.Batch(), elements_);
     reads_ = view.reads();
     return result.reply;
   }
   uint64_t reads() const { return reads_; }  // of the last command
   size_t writes() const { return writes_; }
+  uint64_t written_bytes() const { return written_bytes_; }
   size_t elements() const { return elements_.size(); }
 
  private:
@@ -67,6 +69,7 @@ class StoredSortedSet {
   ElementMap elements_;
   uint64_t reads_ = 0;
   size_t writes_ = 0;
+  uint64_t written_bytes_ = 0;
 };
 
 TEST(SortedSet, CommandsReadAndWriteLittleOfALargeSet) {
@@ -101,11 +104,42 @@ TEST(SortedSet, RemovingManyCostsTheSameForEach) {
     EXPECT_EQ(set.elements(), 0u);
     return set.reads();
   };
-  for (const std::vector<std::string>& command : {std::vector<std::string>{"ZREM", "z"},
-                                                  {"ZPOPMIN", "z", "9000"},
-                                                  {"ZREMRANGEBYRANK", "z", "0", "-1"}}) {
+  EXPECT_EQ(reads(1000, {"ZREMRANGEBYRANK", "z", "0", "-1"}), 0u);
+  for (const std::vector<std::string>& command :
+       {std::vector<std::string>{"ZREM", "z"}, {"ZPOPMIN", "z", "9000"}}) {
     EXPECT_LT(reads(8000, command), 12 * reads(1000, command)) << command[0];
   }
+}
+
+TEST(SortedSet, RemovingARangeReadsAndWritesEachMemberOnce) {
+  StoredSortedSet set(12'000);
+  EXPECT_EQ(set.Run({"ZREMRANGEBYSCORE", "z", "1000", "(11000"}).integer, 10'000);
+  EXPECT_LT(set.reads(), 11'500u);
+  EXPECT_LT(set.writes(), 10'100u);
+  for (int i = 0; i < 1000; i += 37) {
+    EXPECT_EQ(set.Run({"ZRANK", "z", RankedName(i)}).integer, i);
+    EXPECT_EQ(set.Run({"ZRANK", "z", RankedName(11'000 + i)}).integer, 1000 + i);
+    EXPECT_EQ(set.Run({"ZSCORE", "z", RankedName(10'000 + i)}).kind, Reply::Kind::kNull);
+  }
+}
+
+TEST(SortedSet, RemovingManyLongMembersDoesNotWriteTheirNames) {
+  const auto name = [](int i) { return RankedName(i) + std::string(1000, 'x'); };
+  StoredSortedSet set(0);
+  for (int i = 0; i < 9003; ++i) set.Run({"ZADD", "z", std::to_string(i), name(i)});
+  EXPECT_EQ(set.Run({"ZREMRANGEBYRANK", "z", "1", "-2"}).integer, 9001);
+  EXPECT_LT(set.written_bytes(), 9001u * 70);
+  EXPECT_EQ(set.Run({"ZRANK", "z", name(9002)}).integer, 1);
+  EXPECT_LT(set.elements(), 16u);
+}
+
+TEST(SortedSet, IntersectionsAndDifferencesReadLittleOfALargeSet) {
+  StoredSortedSet set(1000);
+  set.Run({"ZADD", "few", "1", RankedName(5), "2", "other"});
+  EXPECT_EQ(set.Run({"ZINTER", "2", "z", "few", "WITHSCORES"}).items.at(1).text, "6");
+  EXPECT_LT(set.reads(), 20u);
+  EXPECT_EQ(set.Run({"ZDIFF", "2", "few", "z"}).items.at(0).text, "other");
+  EXPECT_LT(set.reads(), 20u);
 }
 
 TEST(SortedSet, RanksStayTrueWhateverComesAndGoes) {
