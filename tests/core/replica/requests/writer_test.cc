@@ -145,6 +145,19 @@ TEST(Writer, OnlyTheRequestThatMakesTheObjectTooLargeIsRefused) {
   EXPECT_EQ(small, "(integer) 121");
 }
 
+TEST(Writer, DeletionsDoNotCountAgainstTheSizeLimit) {
+  ShardOptions options;
+  options.object_bytes_max = 200;
+  ServingReplica replica(options);
+  for (int i = 0; i < 30; ++i)
+    replica.AskAndExchange("SADD k " + std::to_string(i) + std::string(100, 'x'));
+  EXPECT_NE(replica.AskAndExchange("SPOP k 10"), "refused");
+  EXPECT_EQ(replica.AskAndExchange("EVAL return#redis.call('spop',KEYS[1],10) 1 k"),
+            "(integer) 10");
+  EXPECT_EQ(replica.AskAndExchange("SADD k " + std::string(200, 'x')), "refused");
+  EXPECT_EQ(replica.AskAndExchange("SCARD k"), "(integer) 10");
+}
+
 TEST(Writer, AReplicaThatIsBehindRefusesNothingAsTooLarge) {
   ShardOptions options;
   options.object_bytes_max = 200;

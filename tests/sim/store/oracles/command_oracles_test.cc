@@ -1,6 +1,7 @@
 // The oracles that watch how replicas evaluate commands, and the record that helps the checker.
 #include <gtest/gtest.h>
 
+#include "core/elements/element_batch.h"
 #include "core/replica/context/shard_options.h"
 #include "sim/store/oracles/request_log.h"
 #include "sim/store/oracles/transactions.h"
@@ -83,6 +84,25 @@ TEST_F(SizeLimitTest, AnEntryMayBeLargerOnlyIfAllItsRequestsRestore) {
   request.restores = false;
   cluster[NodeId(1)].OnProposing(Value(), request, {});
   Choose(2, 3001);
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(SizeLimitTest, DeletionsMayExceedItButPutsMayNot) {
+  Value value;
+  value.effects =
+      Encode(ElementBatch{.ops = {{ElementOp::Kind::kDelete, std::string(2000, 'x'), ""}}});
+  cluster[NodeId(1)].OnChosen("k", EntryId(1), value);
+  EXPECT_FALSE(judge.failed());
+  value.effects =
+      Encode(ElementBatch{.ops = {{ElementOp::Kind::kPut, std::string(2000, 'x'), "v"}}});
+  cluster[NodeId(1)].OnChosen("k", EntryId(2), value);
+  EXPECT_TRUE(judge.failed());
+}
+
+TEST_F(SizeLimitTest, ARemovalIsNeverTooLarge) {
+  Choose(1, 1000);
+  cluster[NodeId(1)].OnRequest({"k", {MakeCommand("ZPOPMIN k 9")}, {}}, [](Result) {},
+                               {})(too_large);
   EXPECT_TRUE(judge.failed());
 }
 
