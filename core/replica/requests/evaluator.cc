@@ -38,8 +38,8 @@ bool Evaluator::Decode(Object& object) {
   return true;
 }
 
-bool Evaluator::DecodeProposed(Object& object) {
-  return Decode(object, object.log().pending_entry(), *object.log().pending().actual().value);
+bool Evaluator::DecodeProposed(Object& object, const Value& value) {
+  return Decode(object, object.log().pending_entry(), value);
 }
 
 bool Evaluator::Decode(Object& object, EntryId entry, const Value& value) {

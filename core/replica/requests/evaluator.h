@@ -30,7 +30,7 @@ class Evaluator {
   // the shard, if the entry is malformed.
   bool Decode(Object& object);
   // Like Decode, for the value that the object's row has proposed.
-  bool DecodeProposed(Object& object);
+  bool DecodeProposed(Object& object, const Value& value);
   // Discards the in-memory changes to the object's elements (hash fields, list items and the like),
   // so that they are again those of the newest chosen log entry.
   static void ForgetChanges(Object& object);

@@ -284,14 +284,15 @@ void Requests::ReportChanges(std::string_view object, EntryId version, const Val
   changes.OnChosen(object, version, keys);
 }
 
-void Requests::TakeOver(Object& object, Batch started, std::vector<OpPtr> queued) {
+void Requests::TakeOver(Object& object, Batch started, const Value* proposed,
+                        std::vector<OpPtr> queued) {
   DECISION(object.name, "takes over {} started and {} queued requests from the row",
            started.ops.size(), queued.size());
   if (PLANTED_BUG(kPromotionReversesQueue)) std::ranges::reverse(queued);
   queue.PutBack(object, std::move(queued));
   if (object.log().attempting() && !PLANTED_BUG(kPromotedItemProposedAgain)) {
     object.requests.batch = std::move(started);
-    if (!evaluator_.DecodeProposed(object)) return;
+    if (!evaluator_.DecodeProposed(object, *proposed)) return;
   } else if (object.protocol.reading()) {
     object.requests.reading = std::move(started.ops);
   } else {

@@ -60,7 +60,8 @@ class Requests final : public RequestScheduler, public ObjectListener {
 
   // Gives `object` the requests of the row that it has replaced. `started` belongs to the attempt
   // or the read that the object has resumed, if any, and `queued` arrived after it.
-  void TakeOver(Object& object, Batch started, std::vector<OpPtr> queued);
+  // `proposed` is the value that the row has proposed for `started`, if these are writes.
+  void TakeOver(Object& object, Batch started, const Value* proposed, std::vector<OpPtr> queued);
   // Returns whether an earlier request of the same connection for the same object is unanswered.
   bool HasEarlier(const Request& request) const;
   // Ends all requests because the shard stops. Requests that were proposed may still take effect;

@@ -240,11 +240,15 @@ void RowRequests::HandOver(Object& object) {
   ActiveRow* const active = active_.Find(object.name);
   if (active == nullptr) return;
   if (active->stage == Stage::kLoading) core_->seam.executor->Cancel(active->load.timeout);
+  // A row that is still preparing has not voted for its value.
+  ValuePtr proposed = object.log().pending().actual().value;
+  if (proposed == nullptr && object.log().attempting())
+    proposed = *DecodeValue(SentBundles::ProposalOf(*active).value);
   if (active->stage == Stage::kBundled) sent_.HandOver(*active, object);
   Batch started = std::exchange(active->started, {});
   std::vector<OpPtr> queued = std::exchange(active->queued, {});
   active_.Remove(*active);
-  requests_->TakeOver(object, std::move(started), std::move(queued));
+  requests_->TakeOver(object, std::move(started), proposed.get(), std::move(queued));
 }
 
 void RowRequests::PromoteBundled() {
