@@ -42,7 +42,7 @@ class ForwardedWrites final : public Oracle {
         FailSend(hop, "reuses the id of a query from before its restart", message);
     }
     const auto* reply = std::get_if<ForwardReply>(&message.body);
-    if (reply == nullptr) return;
+    if (reply == nullptr || reply->at_work) return;
     Process& process = processes_[cluster().replica(hop.from, hop.shard)];
     const auto write = process.writes.find({hop.to, reply->round});
     if (write == process.writes.end()) return;
