@@ -292,11 +292,19 @@ bool Evaluator::AnswerRepeated(Object& object, OpPtr& op) {
 void Evaluator::KeepQueueCurrent(Object& object) {
   CHECK(!object.HasBatch());
   if (PLANTED_BUG(kExpiresWhileQueued)) return;
-  for (const OpPtr& op : object.requests.queued) {
+  auto& queued = object.requests.queued;
+  for (auto place = queued.begin(); place != queued.end();) {
+    OpPtr& op = *place++;
     RequestId& id = op->request.id;
     if (id.client == ClientId(0) || !op->writes) continue;
     if (!Decode(object)) return;
     const RequestWindow::ClientSlot* slot = object.decoded.window.FindClient(id.client);
+    if (op->in_doubt && slot != nullptr && slot->sequence == id.sequence) {
+      // The owner has executed a write that was taken back. A later entry may forget its answer.
+      CHECK(AnswerRepeated(object, op));
+      place = queued.erase(place - 1);
+      continue;
+    }
     if (slot != nullptr && slot->sequence >= id.sequence) continue;
     if (!object.decoded.window.MayHaveForgotten(id.since, id.token))
       id.since = std::max(id.since, object.log().chosen());
