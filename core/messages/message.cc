@@ -199,9 +199,10 @@ Message MessageOfItem(const Bundle& bundle, const BundleItem& item) {
   PaxosMessage request;
   request.object = item.object;
   request.entry = item.chosen.Next();
-  (bundle.prepares ? request.state : request.accept_request.emplace()) = {
-      bundle.ballot, bundle.accepted(),
-      bundle.accepted().IsNone() ? nullptr : CopyValue(item.value)};
+  // g++ 12 loses the value if it is assigned to the conditional expression directly.
+  SentState& state = bundle.prepares ? request.state : request.accept_request.emplace();
+  state = {bundle.ballot, bundle.accepted(),
+           bundle.accepted().IsNone() ? nullptr : CopyValue(item.value)};
   if (!item.chosen_at.IsNone()) request.chosen = {item.chosen, item.chosen_at, nullptr};
   return Message(std::move(request));
 }
