@@ -18,7 +18,7 @@ class Overload {
   void Run() {
     clients_.AllowRefusals();
     // A store may do best with short queues or with large batches.
-    for (const uint32_t share : {16, 4})
+    for (const uint32_t share : {16, 4, 1})
       capacity_ = std::max(capacity_, MeasureClosedLoop(spec_.in_flight / share));
     RunBurst();
     RunSlowdown();
@@ -77,8 +77,8 @@ class Overload {
     ExpectRecovery("slowdown");
   }
 
-  // Offers half of the capacity until the cluster serves it, with queues that are no longer than
-  // those with which the capacity was measured.
+  // Offers half of the capacity until the cluster serves it, with queues that are at most half
+  // full.
   void ExpectRecovery(const char* cause) {
     world_.judge().tally(kRecoveryName).Judged();
     const Instant began = world_.now();
@@ -91,7 +91,7 @@ class Overload {
                        " requests are served for ", offered, " new ones, and ", clients_.open(),
                        " wait; the load is half of the capacity");
       world_.Remark(NodeId(), figures);
-      const bool has_short_queues = clients_.open() <= world_.nodes().size() * spec_.in_flight / 4;
+      const bool has_short_queues = clients_.open() <= world_.nodes().size() * spec_.in_flight / 2;
       if (served * 10 >= offered * 9 && has_short_queues) return clients_.Drain();
       if (world_.now() - began >= kRecoveryTime) world_.Abort(kRecoveryName, figures);
     }
