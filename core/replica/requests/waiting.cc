@@ -188,7 +188,8 @@ void Waiting::OnChosen(std::string_view object, EntryId after, EntryId upto,
   const bool has_gap = !crowd.known_upto.has_value() || after > *crowd.known_upto;
   crowd.known_upto = upto;
   crowd.index.OnChanged(has_gap ? std::nullopt : keys);
-  if (crowd.index.HasStale() || !crowd.unsettled.empty()) Wake(found->first);
+  if (crowd.index.HasStale() || !crowd.unsettled.empty()) return Wake(found->first);
+  if (crowd.open == 0 && upto >= crowd.read_version) crowd.empty_at = upto;
 }
 
 void Waiting::Wake(const std::string& object) {
@@ -257,6 +258,8 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     crowd.index.OnRead(source, level.count > 0);
     if (level.count != 0) visit_next(source, 0);
   }
+  if (!crowd.index.HasStale() && *crowd.known_upto >= result.version)
+    crowd.empty_at = *crowd.known_upto;
   RemoteShares remote(context_.order, object, levels);
   std::optional<WaitingOrder::Remote> yields_to;
   for (const uint64_t serial : to_visit) {
@@ -442,7 +445,8 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
            "times out the blocked {} (named by its client: {}, certainly without effect: {})",
            waiter->request, waiter->named, is_certain);
   if (!is_certain) return Attempt(object, waiter);
-  if (waiter->seen.has_value()) return End(object, waiter, NothingAt(*waiter->seen));
+  if (waiter->seen.has_value())
+    return End(object, waiter, NothingAt(std::max(*waiter->seen, crowd.empty_at)));
   if (was_over) return End(object, waiter, Refusal("timed out: no quorum answered"));
   waiter->timer = context_.executor->After(
       kForFirstAnswer, InTurn([this, object, waiter] { OnTime(object, waiter); }));
@@ -489,7 +493,8 @@ bool Waiting::Stop(const std::string& object, uint64_t number, bool with_error) 
   const auto numbered = crowd.by_number.lower_bound({number, 0});
   if (numbered == crowd.by_number.end() || numbered->first != number) return false;
   const WaiterPtr one = crowd.waiters.at(numbered->second);
-  one->stopped = Stopped(one->seen.value_or(EntryId()), with_error);
+  const EntryId seen = one->seen.has_value() ? std::max(*one->seen, crowd.empty_at) : EntryId();
+  one->stopped = Stopped(seen, with_error);
   if (!one->taking) End(object, one, *one->stopped);
   return true;
 }

@@ -158,6 +158,8 @@ class Waiting {
     EntryId read_version;
     // The entry up to which all changes have been reported or read.
     std::optional<EntryId> known_upto;
+    // The newest version at which the sources of all waiters are known to have been empty.
+    EntryId empty_at;
     // The number of reads, pops and retry timers in progress for this object's waiters. The object
     // is checked for data again only when this is 0.
     size_t open = 0;
