@@ -46,10 +46,14 @@ void ForwardedRequest::Restart() {
   query.request.id.token = 0;  // The token may have been ahead of the cluster's time.
 }
 
-void ForwardedRequest::OnProgress(Instant now, Duration timeout) {
-  if (extended + (now - begun) > timeout * kTimeoutsMax) return;
+bool ForwardedRequest::Extend(Instant now, Duration timeout) {
+  if (extended + (now - begun) > timeout * kTimeoutsMax) return false;
   extended = extended + (now - std::exchange(begun, now));
-  timeout_at = std::max(timeout_at, now + timeout / 4);
+  return true;
+}
+
+void ForwardedRequest::OnProgress(Instant now, Duration timeout) {
+  if (Extend(now, timeout)) timeout_at = std::max(timeout_at, now + timeout / 4);
 }
 
 bool ForwardedRequest::IsProbed() const {

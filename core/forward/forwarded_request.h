@@ -54,6 +54,8 @@ struct ForwardedRequest {
   // `timeout` is the timeout of the whole request.
   bool MayBeAtWork(const Network& network, Instant now, Duration timeout) const;
 
+  // Restarts `timeout`, the timeout of the whole request. Returns false if the request is too old.
+  bool Extend(Instant now, Duration timeout);
   // Extends the timeouts of a write whose replica has reported progress. `timeout` is the timeout
   // of the whole request.
   void OnProgress(Instant now, Duration timeout);
@@ -63,7 +65,7 @@ struct ForwardedRequest {
   // When the request began, or when a replica last reported that it is working on it. The request's
   // overall timeout counts from this time.
   Instant begun;
-  // The time by which reports of progress have moved `begun` of a write.
+  // The time by which Extend has moved `begun`.
   Duration extended;
   // The membership configuration from which `order`, the list of replicas to try, was computed.
   ConfigurationId among;

@@ -302,6 +302,8 @@ void Forwarder::OnTimer(uint64_t number) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
   const Duration usual = UsualTimeOf(forwarded);
+  if (now >= forwarded.timeout_at && retries_.IsQueued(forwarded, forwarded_.size(), now))
+    forwarded.Extend(now, request_timeout_);
   if (!forwarded.IsProbed() || !HasMissedProbe(detector_, forwarded.asked, now)) {
     if (now < forwarded.timeout_at ||
         forwarded.MayBeAtWork(*context_.network, now, request_timeout_) ||
@@ -486,6 +488,7 @@ void Forwarder::End(uint64_t number, Result result) {
   forwarded_.erase(found);
   context_.executor->Cancel(forwarded.timer);
   fetches_.Cancel(number);
+  retries_.OnEnd(forwarded);
   const Request& request = forwarded.query.request;
   DECISION(request.object, "ends the forwarded {} after {} attempts, {} of them unanswered: {}",
            request, forwarded.attempts, forwarded.in_doubt.count(), result);

@@ -1,30 +1,51 @@
 #include "core/forward/retry_budget.h"
 
 #include <algorithm>
-#include <optional>
 
 #include "core/base/decision.h"
+#include "core/base/planted_bug.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore {
 namespace {
 
-constexpr auto kRetriesAtOnce = THRESHOLD(kForwardRetries, uint64_t{32});
-constexpr uint64_t kServedPerRetry = 10;
+constexpr auto kRetriesAtOnce = THRESHOLD(kForwardRetries, uint64_t{6});
+constexpr uint64_t kServedPerRetry = 32;
+// Requests that take less time than this are left to the timeout of the attempt, which is tighter.
+constexpr Duration kSlowRequestTime = Milliseconds(25);
 
 }  // namespace
+
+const RetryBudget::Record& RetryBudget::RecordOf(NodeId replica,
+                                                 const ForwardedRequest& forwarded) const {
+  static constexpr Record kEmpty{};
+  const auto found = records_.find({replica, forwarded.service()});
+  return found == records_.end() ? kEmpty : found->second;
+}
 
 void RetryBudget::OnServed(NodeId replica, const ForwardedRequest& forwarded, uint64_t attempt,
                            Instant now) {
   if (forwarded.query.newer_than.has_value()) return;  // A long poll is slow on purpose.
-  if (debt_ > 0) --debt_;
-  Replica& state = replicas_[replica];
-  state.served_at = now;
-  if (attempt + 1 == forwarded.attempts) {
-    state.request_time.Note(forwarded.asked_at, now);
-  } else if (attempt == 0) {
-    state.request_time.Note(forwarded.begun, now);
+  const auto repeated = repeated_.find(forwarded.query.request.forward_id);
+  if (repeated == repeated_.end()) {
+    if (debt_ > 0) --debt_;
+  } else if (repeated->second == replica) {
+    debt_ = std::min(debt_ + kServedPerRetry, (kRetriesAtOnce.value() + 1) * kServedPerRetry - 1);
+  } else {
+    records_[{repeated->second, forwarded.service()}].overtaken = true;
   }
+  Record& record = records_[{replica, forwarded.service()}];
+  record.served_at = now;
+  record.overtaken = false;
+  if (attempt + 1 == forwarded.attempts) {
+    record.request_time.Note(forwarded.asked_at, now);
+  } else if (attempt == 0) {
+    record.request_time.Note(forwarded.begun - forwarded.extended, now);
+  }
+}
+
+void RetryBudget::OnEnd(const ForwardedRequest& forwarded) {
+  if (!repeated_.empty()) repeated_.erase(forwarded.query.request.forward_id);
 }
 
 // Returns the time for a request at the fastest replica of the object that has lately served one,
@@ -32,31 +53,50 @@ void RetryBudget::OnServed(NodeId replica, const ForwardedRequest& forwarded, ui
 Duration RetryBudget::FastestTime(const ForwardedRequest& forwarded, Instant now) const {
   std::optional<Duration> fastest;
   for (const NodeId node : forwarded.order) {
-    const auto found = replicas_.find(node);
-    if (found == replicas_.end()) continue;
-    const RoundTripFilter& time = found->second.request_time;
-    if (time.samples() < 2 || now - time.sampled_at() > request_timeout_) continue;
+    const Record& record = RecordOf(node, forwarded);
+    const RoundTripFilter& time = record.request_time;
+    if (time.samples() < 2 || now - *record.served_at > request_timeout_) continue;
     fastest = std::min(time.estimate(), fastest.value_or(time.estimate()));
   }
   return fastest.value_or(Duration());
 }
 
-bool RetryBudget::TakeRetry(const ForwardedRequest& forwarded, Instant now) {
-  // Another replica needs the other half of the request's time.
-  if (now - forwarded.begun >= request_timeout_ / 2) return true;
+bool RetryBudget::IsQueued(const ForwardedRequest& forwarded, size_t open, Instant now) const {
+  if (open < THRESHOLD(kAdmittedRequests, size_t{16}) || PLANTED_BUG(kResendsIgnoreLoad))
+    return false;
+  return std::ranges::any_of(forwarded.order, [&](NodeId node) {
+    const Record& record = RecordOf(node, forwarded);
+    return record.served_at > now - request_timeout_ / 2 &&
+           record.request_time.estimate() > kSlowRequestTime;
+  });
+}
+
+bool RetryBudget::MayRetry(const ForwardedRequest& forwarded, Instant now) const {
+  // Another replica needs half of the request's time, and the next timeout would be too late.
+  const Duration wait_max =
+      request_timeout_ * 7 / 15 - std::min(kForwarderDetection.timeout_max, request_timeout_ / 4);
+  if (now - forwarded.begun >= wait_max) return true;
   const Duration waited = now - forwarded.asked_at;
-  // Shorter times are left to the timeout of the attempt, which is tighter but has this bound.
-  const Duration needed = FastestTime(forwarded, now) * 2;
-  const bool is_early = needed > kForwarderDetection.timeout_max && waited < needed;
-  const auto asked = replicas_.find(forwarded.asked);
-  const bool is_serving = asked != replicas_.end() && now - asked->second.served_at < waited / 2;
-  if (is_early || (is_serving && debt_ / kServedPerRetry >= kRetriesAtOnce)) {
+  const Duration fastest = FastestTime(forwarded, now);
+  if (fastest > kSlowRequestTime && waited < fastest * 2) return false;
+  const Record& asked = RecordOf(forwarded.asked, forwarded);
+  const uint64_t others = repeated_.size() - repeated_.count(forwarded.query.request.forward_id);
+  if (asked.served_at > now - std::max(waited / 2, asked.request_time.estimate() * 2))
+    return others + debt_ / kServedPerRetry < kRetriesAtOnce;
+  return asked.overtaken || others < kRetriesAtOnce ||
+         waited >= std::clamp(fastest * 8, request_timeout_ / 6, wait_max);
+}
+
+bool RetryBudget::TakeRetry(const ForwardedRequest& forwarded, Instant now) {
+  if (forwarded.query.newer_than.has_value() || PLANTED_BUG(kResendsIgnoreLoad)) return true;
+  if (!MayRetry(forwarded, now)) {
     DECISION(forwarded.query.request.object,
-             "keeps waiting for node {} after {} (requests take up to {}; it serves others: {})",
-             forwarded.asked, waited, needed, is_serving);
+             "keeps waiting for node {} after {} (requests take {}, and {} are being repeated)",
+             forwarded.asked, now - forwarded.asked_at, FastestTime(forwarded, now),
+             repeated_.size());
     return false;
   }
-  if (is_serving) debt_ += kServedPerRetry;
+  repeated_.try_emplace(forwarded.query.request.forward_id, forwarded.asked);
   return true;
 }
 

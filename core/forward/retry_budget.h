@@ -1,14 +1,19 @@
-// Decides whether a forwarded request that is late at a live replica is repeated at another one. If
-// all replicas are far away or busy, a repetition gains nothing and adds to their load. So the
-// request keeps waiting in two cases:
+// Decides whether a forwarded request that has timed out at one replica is repeated at another. If
+// all replicas are far away or busy, a repetition gains nothing and adds to their load.
 //
-//   - No replica of its object has lately answered in less than half of the time that has passed.
-//   - The replica is serving other requests, and the budget for repetitions is used up. Each
-//     served request adds a tenth of a repetition to the budget.
+//   the replica that was asked                   the request is repeated
+//   is about as fast as the fastest one          after twice their usual time
+//   is serving other requests                    within a budget, which served requests refill
+//   has served nothing lately                    if few others are being repeated, or if a
+//                                                repetition has already overtaken that replica
 #ifndef PAXOSSTORE_CORE_FORWARD_RETRY_BUDGET_H_
 #define PAXOSSTORE_CORE_FORWARD_RETRY_BUDGET_H_
 
+#include <cstddef>
 #include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
 
 #include "boost/container/flat_map.hpp"
 #include "core/forward/forwarded_request.h"
@@ -22,20 +27,32 @@ class RetryBudget {
 
   // Records that `replica` has served the attempt number `attempt` of `forwarded`, counted from 0.
   void OnServed(NodeId replica, const ForwardedRequest& forwarded, uint64_t attempt, Instant now);
+  // Records that `forwarded` has ended, with any outcome.
+  void OnEnd(const ForwardedRequest& forwarded);
+  // Returns whether `forwarded` seems to wait in a long queue that advances. `open` is the number
+  // of forwarded requests.
+  bool IsQueued(const ForwardedRequest& forwarded, size_t open, Instant now) const;
   // Returns whether the current attempt of `forwarded`, which has timed out, may be given up. If
   // so, charges the budget.
   bool TakeRetry(const ForwardedRequest& forwarded, Instant now);
 
  private:
-  struct Replica {
+  // How one replica has served either reads or writes.
+  struct Record {
     RoundTripFilter request_time;
-    Instant served_at;
+    std::optional<Instant> served_at;
+    // True if, since `served_at`, another replica has served a request that this one got first.
+    bool overtaken = false;
   };
+  const Record& RecordOf(NodeId replica, const ForwardedRequest& forwarded) const;
   Duration FastestTime(const ForwardedRequest& forwarded, Instant now) const;
+  bool MayRetry(const ForwardedRequest& forwarded, Instant now) const;
 
   const Duration request_timeout_;
-  boost::container::flat_map<NodeId, Replica> replicas_;
-  // The number of requests that have to be served until the budget is full again.
+  boost::container::flat_map<std::pair<NodeId, FailureDetector::Service>, Record> records_;
+  // The open requests that were repeated, by Request::forward_id, with the replica that was late.
+  std::map<uint64_t, NodeId> repeated_;
+  // The number of requests that have to be served to make up for the needless repetitions.
   uint64_t debt_ = 0;
 };
 

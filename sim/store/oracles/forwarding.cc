@@ -5,7 +5,8 @@
 // 2. After a refusal, a request goes to a node that holds its object now.
 // 3. No request begins at a node that has announced its stop.
 // 4. A write is retried early at another replica only if the first replica is completely silent.
-// 5. A request that can be repeated does not spend half of its time on one replica.
+// 5. A request that can be repeated does not spend half of its time on one replica, unless that
+//    replica is working through a long queue.
 // 6. Some seconds after the last fault, writes begin at the preferred replica again.
 //
 // A request that a replica delegates to an object's owner has no choice of replicas. Rules 2 to 6
@@ -36,6 +37,8 @@ constexpr uint32_t kIntervalsMax = 3;
 // Rules 4 and 5 apply only to requests of up to this size, because a larger one may wait for its
 // link.
 constexpr uint64_t kSmallRequestBytes = 16 << 10;
+// A node with this many unanswered first attempts may take a late replica for overloaded.
+constexpr size_t kLongQueue = 10;
 constexpr Duration kLookForWaitsEvery = Milliseconds(50);
 
 class ForwardingRules final : public Oracle {
@@ -120,6 +123,7 @@ class ForwardingRules final : public Oracle {
     std::map<ShardId, uint64_t> sessions;
     std::optional<Instant> stopping_since;
     Instant next_look;
+    Instant long_queue_at;  // when the node last had kLongQueue unanswered attempts
   };
 
   void CheckSession(const Hop& hop, const ForwardQuery& query) {
@@ -184,10 +188,15 @@ class ForwardingRules final : public Oracle {
 
   void CheckWaits(NodeId id, Node& node) {
     node.next_look = Now() + kLookForWaitsEvery;
+    if (node.unanswered.size() >= kLongQueue) node.long_queue_at = Now();
     std::erase_if(node.unanswered, [&](const auto& one) {
       const Attempt& attempt = one.second;
       const Duration waited = Now() - attempt.at;
       if (waited <= cluster().options().shard->request_timeout / 2) return false;
+      const bool is_queued = node.long_queue_at > attempt.at &&
+                             node.heard_at[{one.first.first, attempt.to}] > attempt.at;
+      if (tally().ExemptIf(is_queued, "the replica is answering a long queue of requests"))
+        return true;
       const NodeFault node_fault = cluster().health().Among({id}, attempt.at);
       if (node_fault == NodeFault::kNone || node_fault == NodeFault::kBadLinks) {
         Fail("n" + ToString(id) + " has waited for n" + ToString(attempt.to) + " for " +

@@ -9,8 +9,9 @@ class RetryBudgetTest : public testing::Test {
  protected:
   static constexpr NodeId kAsked{1}, kOther{2};
 
-  ForwardedRequest SentAgo(Duration time) const {
+  ForwardedRequest SentAgo(Duration time) {
     ForwardedRequest forwarded;
+    forwarded.query.request.forward_id = ++last_id_;
     forwarded.order = {kAsked, kOther};
     forwarded.asked = kAsked;
     forwarded.attempts = 1;
@@ -26,27 +27,42 @@ class RetryBudgetTest : public testing::Test {
   bool RetriesAfter(Duration time) { return budget_.TakeRetry(SentAgo(time), now_); }
 
   RetryBudget budget_{Seconds(3)};
+  uint64_t last_id_ = 0;
   Instant now_ = Instant() + Seconds(10);
 };
 
 TEST_F(RetryBudgetTest, ARequestWaitsForASlowReplicaUnlessAnotherIsFaster) {
-  Serve(kAsked, 2, Milliseconds(600));
-  EXPECT_FALSE(RetriesAfter(Milliseconds(1100)));
-  EXPECT_TRUE(RetriesAfter(Milliseconds(1200)));
+  Serve(kAsked, 2, Milliseconds(400));
+  EXPECT_FALSE(RetriesAfter(Milliseconds(700)));
+  EXPECT_TRUE(RetriesAfter(Milliseconds(800)));
   Serve(kOther, 2, Milliseconds(1));
   EXPECT_TRUE(RetriesAfter(Milliseconds(200)));
 }
 
-TEST_F(RetryBudgetTest, OnlyRequestsAtAServingReplicaAreCharged) {
+TEST_F(RetryBudgetTest, NeedlessRetriesUseUpTheBudget) {
   Serve(kAsked, 2, Milliseconds(1));
-  for (int i = 0; i < 32; ++i) EXPECT_TRUE(RetriesAfter(Milliseconds(20)));
+  for (int i = 0; i < 6; ++i) {
+    const ForwardedRequest late = SentAgo(Milliseconds(20));
+    EXPECT_TRUE(budget_.TakeRetry(late, now_));
+    budget_.OnServed(kAsked, late, /*attempt=*/0, now_);
+    budget_.OnEnd(late);
+  }
   EXPECT_FALSE(RetriesAfter(Milliseconds(20)));
-  Serve(kAsked, 10, Milliseconds(1));
+  Serve(kAsked, 32, Milliseconds(1));
   EXPECT_TRUE(RetriesAfter(Milliseconds(20)));
   EXPECT_FALSE(RetriesAfter(Milliseconds(20)));
-  EXPECT_TRUE(RetriesAfter(Milliseconds(1500))) << "half of the request's time is over";
+  EXPECT_TRUE(RetriesAfter(Milliseconds(1200))) << "the request is running out of time";
   now_ = now_ + Milliseconds(10);
   EXPECT_TRUE(RetriesAfter(Milliseconds(20))) << "the replica has stopped serving";
+}
+
+TEST_F(RetryBudgetTest, AllRequestsLeaveASilentReplicaOnceARetryHasSucceeded) {
+  const ForwardedRequest first = SentAgo(Milliseconds(20));
+  EXPECT_TRUE(budget_.TakeRetry(first, now_));
+  for (int i = 1; i < 6; ++i) EXPECT_TRUE(RetriesAfter(Milliseconds(20)));
+  EXPECT_FALSE(RetriesAfter(Milliseconds(20)));
+  budget_.OnServed(kOther, first, /*attempt=*/1, now_);
+  for (int i = 0; i < 100; ++i) EXPECT_TRUE(RetriesAfter(Milliseconds(20)));
 }
 
 }  // namespace
