@@ -20,9 +20,14 @@ constexpr auto kManyQueries = THRESHOLD(kUnansweredQueries, uint64_t{32});
 // is late because it waits behind the others. If even the nearest replicas take that long, asking
 // more replicas only adds to the load.
 Duration QueueTime(const PeerHealth& health, const Group& group, const ShardOptions& options) {
-  if (health.detector.backlog() < kManyQueries.value()) return {};
+  if (health.detector.backlog() < kManyQueries.value()) return health.QueueDelay(group) * 2;
   const Duration time = health.RoundTrip(group) * 2;
   return time <= options.resend_after ? time : std::min(time, health.ResendTimeout(group));
+}
+
+// Returns whether `round_trip` is longer than the link and its jitter explain.
+bool HasQueued(Duration round_trip, const RoundTripFilter& trips, const ShardOptions& options) {
+  return round_trip > trips.base() * 2 + options.resend_after / 2;
 }
 
 Duration TimeoutForRoundTrip(Duration round_trip, const ShardOptions& options) {
@@ -190,7 +195,8 @@ const RoundTripFilter* PeerHealth::RoundTripsToQuorum(const Group& group) const 
 
 Duration PeerHealth::ResendTimeout(const Group& group) const {
   const RoundTripFilter* const trips = RoundTripsToQuorum(group);
-  return TimeoutForRoundTrip(trips == nullptr ? Duration() : trips->estimate(), core_->options);
+  if (trips == nullptr) return core_->options.resend_after;
+  return TimeoutForRoundTrip(trips->estimate() + QueueDelay(group), core_->options);
 }
 
 Duration PeerHealth::ResendTimeout(NodeId node) const {
@@ -207,8 +213,10 @@ Duration PeerHealth::TimeLeft(const Group& group, Duration waited) {
 }
 
 Duration PeerHealth::QueueDelay(const Group& group) const {
+  if (!queued_until_.has_value() || core_->TimeOfTurn() > *queued_until_) return {};
   const RoundTripFilter* const trips = RoundTripsToQuorum(group);
-  return trips == nullptr ? Duration() : std::max(trips->estimate() - trips->base(), Duration());
+  if (trips == nullptr || !HasQueued(trips->estimate(), *trips, core_->options)) return {};
+  return trips->estimate() - trips->base();
 }
 
 void PeerHealth::Probe(const Group& group) {
@@ -255,7 +263,7 @@ bool PeerHealth::WantsProbe(NodeId node, const Heartbeat* received) const {
        found->second.last == core_->Now()))
     return false;
   const RoundTripFilter& trips = detector.round_trips(node);
-  return trips.samples() < 2 || trips.newest() > trips.base() * 2 + core_->options.resend_after / 2;
+  return trips.samples() < 2 || HasQueued(trips.newest(), trips, core_->options);
 }
 
 Instant PeerHealth::BeginProbe(NodeId node) {
@@ -274,6 +282,9 @@ void PeerHealth::OnProbeAnswered(NodeId from, Instant sent_at) {
   probes.last_answered = sent_at;
   probes.first_unanswered = probes.last;
   detector.OnRoundTrip(from, sent_at, core_->Now());
+  const RoundTripFilter& trips = detector.round_trips(from);
+  if (HasQueued(trips.estimate(), trips, core_->options))
+    queued_until_ = core_->Now() + core_->options.request_timeout;
 }
 
 }  // namespace paxosstore

@@ -78,14 +78,16 @@ class PeerHealth {
   // once. It waits in the same queues as other messages, so its round trip includes them.
 
   // Returns the time after which a message to a quorum of `group` is presumed lost: two round
-  // trips, but at least ShardOptions::resend_after.
+  // trips, but at least ShardOptions::resend_after. The time in queues counts twice, because a vote
+  // passes them again on its way to the disk.
   Duration ResendTimeout(const Group& group) const;
   // Returns the same for a message to `node`.
   Duration ResendTimeout(NodeId node) const;
   // Call this when the timer for answers from `group` has expired after `waited`. Returns zero if
   // the answers are overdue, and otherwise the time after which to call it again. Probes the group.
   Duration TimeLeft(const Group& group, Duration waited);
-  // Returns how much of the round trip to a quorum of `group` is spent in queues.
+  // Returns how much of the round trip to a quorum of `group` is spent in queues, or zero if
+  // that is little.
   Duration QueueDelay(const Group& group) const;
   // Probes the other replicas of `group`, except those that were probed a moment ago.
   void Probe(const Group& group);
@@ -137,6 +139,8 @@ class PeerHealth {
   const GenerationTracker* generations_;
   boost::container::flat_map<NodeId, Peer> peers_;  // The other members.
   boost::container::flat_map<NodeId, Probes> probes_;
+  // Until this time, a probe that has waited in long queues is recent enough to matter.
+  std::optional<Instant> queued_until_;
   Instant suspects_until_;
 };
 

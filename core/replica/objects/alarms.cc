@@ -173,12 +173,15 @@ Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set
     case Wait::Kind::kBackoff:
       break;
   }
-  if (RivalIsSilent(object, set)) {
+  // The two phases of a rival wait in queues for three syncs, which a round trip does not include.
+  const Duration for_queues = members_->health.QueueDelay(object.log().group()) * 3;
+  if (for_queues == Duration() && RivalIsSilent(object, set)) {
     SOMETIMES(kProposerNotAwaited);
     return {};
   }
   const bool preferred = members_->Preferred(object.name) == core_->seam.self;
   return BackoffDelay(core_->options, *core_->seam.random, object, preferred, set.wait.mean) +
+         for_queues +
          TimeForWinner(core_->options, members_->health.RoundTrip(object.log().group()));
 }
 

@@ -382,6 +382,12 @@ bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
   const EntryId ours =
       inherits ? object->log().chosen() : std::min(difference.ours, object->log().chosen());
   if (inherits && ours == theirs) return false;
+  // A comparison passes the queues of both replicas many times. If these are long, it is outdated
+  // for all objects that were written meanwhile.
+  const Duration queued = members_->health.QueueDelay(object->log().group());
+  if (queued > Duration() && core_->Now() - object->chosen_at() <
+                                 std::max(queued * 32, core_->options.request_timeout * 2))
+    return false;
   const bool is_recent = core_->Now() - object->chosen_at() <= core_->options.anti_entropy_every;
   // A replica that is briefly one entry behind most likely has the value, and lacks only the commit
   // notice.

@@ -87,7 +87,8 @@ void Deadlines::Poll() {
 void Deadlines::Expire(Object& object) {
   const Instant now = core_->Now();
   const Duration timeout = core_->options.request_timeout;
-  const bool progresses = object.requests.progress_at > now - timeout;
+  const bool progresses =
+      object.requests.progress_at > now - timeout || load_->Delays(object.log().group());
   const auto late = [&](const OpPtr& op) {
     SOMETIMES_IF(progresses && op->deadline <= now, kDeadlineExtended);
     return (progresses ? queue_->LastDeadline(*op) : op->deadline) <= now || BUGGIFY(kEarlyTimeout);

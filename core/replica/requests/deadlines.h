@@ -14,13 +14,15 @@
 #include <map>
 #include <vector>
 
+#include "core/replica/requests/load_limit.h"
 #include "core/replica/requests/request_queue.h"
 
 namespace paxosstore {
 
 class Deadlines {
  public:
-  Deadlines(ShardCore* core, RequestQueue* queue) : core_(core), queue_(queue) {}
+  Deadlines(ShardCore* core, RequestQueue* queue, LoadLimit* load)
+      : core_(core), queue_(queue), load_(load) {}
 
   // Adds the object to the list that is checked for timeouts if it has requests in progress, and
   // removes it otherwise. Call this when the object has new requests, or when some have ended.
@@ -42,6 +44,7 @@ class Deadlines {
 
   ShardCore* core_;
   RequestQueue* queue_;
+  LoadLimit* load_;
   ObjectList<ActiveTag> active_;
   // Maps the nodes of a replica group to the estimated memory, in bytes, of the group's proposals
   // that have timed out but are still undecided, as of the last periodic check.

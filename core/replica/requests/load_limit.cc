@@ -15,20 +15,37 @@ namespace {
 constexpr auto kAlwaysAdmitted = THRESHOLD(kAdmittedRequests, uint64_t{16});
 
 // Returns the longest acceptable wait in the queue of a thread. A write with a prepare waits there
-// about eight times.
-Duration TargetDelay(const ShardOptions& options) { return options.request_timeout / 12; }
+// about twelve times.
+Duration TargetDelay(const ShardOptions& options) { return options.request_timeout / 16; }
 
 }  // namespace
 
-const char* LoadLimit::Judge() {
+const char* LoadLimit::Judge(const Request& request) {
   const uint64_t open = queue_->size(), most = core_->options.queue_total_max;
   if (CROSSES(kQueuedRequests, open >= most)) return "too many requests are waiting on this shard";
   if (!armed_ && open >= kAlwaysAdmitted) Arm();
   admits_below_ = std::min(most, armed_ ? limit_.value_or(most) : kAlwaysAdmitted.value());
   if (open < admits_below_) return nullptr;
+  // A forwarded request was admitted by its own node, which would only repeat it elsewhere. Local
+  // requests keep a third of the excess, so that forwarded ones cannot starve them.
+  if (request.forward_id != 0) {
+    forwarded_ahead_ = std::min(forwarded_ahead_ + 1, kAlwaysAdmitted.value());
+    return nullptr;
+  }
+  if (forwarded_ahead_ >= 2) {
+    forwarded_ahead_ -= 2;
+    return nullptr;
+  }
   SOMETIMES(kRefusedForQueueDelay);
   has_refused_ = true;
   return "this node is overloaded";
+}
+
+bool LoadLimit::Delays(const Group& group) const {
+  const Instant since = core_->Now() - core_->options.request_timeout;
+  const PeerHealth& health = members_->health;
+  return delayed_at_ > since && health.HasAnsweredProbe(group, since) &&
+         group.IsQuorum(health.Voters(group)) && !PLANTED_BUG(kResendsIgnoreLoad);
 }
 
 void LoadLimit::Arm() {
@@ -50,6 +67,7 @@ void LoadLimit::Adjust(Duration lateness) {
   const Duration delay = std::max(own, of_peers.value_or(Duration()));
   const Duration target = TargetDelay(core_->options);
   const uint64_t open = queue_->size();
+  if (delay > target / 8) delayed_at_ = core_->Now();
   if (delay > target && !PLANTED_BUG(kResendsIgnoreLoad)) {
     const auto percent = static_cast<uint64_t>(target.ns * 100 / delay.ns);
     limit_ = std::max(kAlwaysAdmitted.value(), open * percent / 100);

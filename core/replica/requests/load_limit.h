@@ -24,10 +24,15 @@ class LoadLimit {
 
   // Returns why a new request must be refused, or null if there is room for it. This also enforces
   // ShardOptions::queue_total_max.
-  const char* Refusal() { return queue_->size() < admits_below_ ? nullptr : Judge(); }
+  const char* Refusal(const Request& request) {
+    return queue_->size() < admits_below_ ? nullptr : Judge(request);
+  }
+  // Returns whether the requests for `group` have lately been delayed by long queues, although a
+  // quorum answers. They get more time then, because a timeout would waste the work done so far.
+  bool Delays(const Group& group) const;
 
  private:
-  const char* Judge();
+  const char* Judge(const Request& request);
   void Arm();
   void Adjust(Duration lateness);
 
@@ -41,6 +46,10 @@ class LoadLimit {
   // How late the timer ran the last time, and whether `limit_` has refused a request since then.
   Duration lateness_;
   bool has_refused_ = false;
+  // The number of forwarded requests that have exceeded `limit_` without a local one in return.
+  uint64_t forwarded_ahead_ = 0;
+  // When the timer last found long queues.
+  std::optional<Instant> delayed_at_;
   bool armed_ = false;
 };
 

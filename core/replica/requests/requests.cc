@@ -77,7 +77,7 @@ ObjectListing::Context ListingOf(ShardCore* core, Members* members) {
 Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* copier,
                    std::function<void(Object&)> recover)
     : queue(core, &members->wall_clock),
-      deadlines(core, &queue),
+      deadlines(core, &queue, &load_),
       expiry(core, members, objects, &queue),
       converter(core, std::bind_front(&Requests::Queue, this)),
       listing(ListingOf(core, members)),
@@ -163,7 +163,7 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
           });
     }
   }
-  if (const char* const why = load_.Refusal()) return refuse(why);
+  if (const char* const why = load_.Refusal(request)) return refuse(why);
   if (deadlines.Hangs(*group) && MayWrite(request))
     return refuse("too many writes are waiting for a quorum");
   if (MayGrow(request) && !PLANTED_BUG(kFullDiskIgnored)) {

@@ -7,24 +7,50 @@
 namespace paxosstore {
 namespace {
 
-TEST(LoadLimit, RefusesRequestsOnlyWhileAQuorumHasLongQueues) {
-  ServingReplica replica;
-  const auto is_refused = [&replica] {
-    replica.Run(Milliseconds(200));
-    const std::string& answer = replica.Ask("SET k v");
-    replica.Sync();
+// The peers answer nothing but the probes that the test names.
+class LoadLimitTest : public testing::Test {
+ protected:
+  LoadLimitTest() {
+    replica_.Run(Milliseconds(1));
+    AnswerProbes({n2, n3}, Milliseconds(1));
+    for (int i = 0; i < 100; ++i) first_answer_ = &replica_.Ask("SET k v");
+  }
+
+  void AnswerProbes(const std::vector<NodeId>& nodes, Duration round_trip) {
+    for (int i = 0; i < 2; ++i) {
+      Heartbeat answer = Healthy();
+      for (const NodeId node : nodes)
+        answer.answers_probe = replica_.members.health.BeginProbe(node);
+      replica_.Run(round_trip);
+      for (const NodeId node : nodes) replica_.members.health.Receive(node, Generation(), answer);
+    }
+  }
+  bool Refuses() {
+    replica_.Run(Milliseconds(150));
+    const std::string& answer = replica_.Ask("SET k v");
+    replica_.Sync();
     return answer == "refused";
-  };
-  for (const NodeId node : {n2, n3}) replica.MeasureRoundTrip(node, Milliseconds(1));
-  replica.Run(Seconds(2));
-  for (int i = 0; i < 100; ++i) replica.Ask("SET k v");
-  EXPECT_FALSE(is_refused()) << "silent peers are no overload";
-  replica.MeasureRoundTrip(n2, Seconds(1));
-  EXPECT_FALSE(is_refused()) << "a quorum is fast";
-  replica.MeasureRoundTrip(n3, Seconds(1));
-  EXPECT_TRUE(is_refused());
-  replica.MeasureRoundTrip(n3, Milliseconds(1));
-  EXPECT_FALSE(is_refused());
+  }
+
+  ServingReplica replica_;
+  const std::string* first_answer_ = nullptr;
+};
+
+TEST_F(LoadLimitTest, RefusesRequestsOnlyWhileAQuorumHasLongQueues) {
+  EXPECT_FALSE(Refuses()) << "silent peers are no overload";
+  AnswerProbes({n2}, Milliseconds(500));
+  EXPECT_FALSE(Refuses()) << "a quorum is fast";
+  AnswerProbes({n3}, Milliseconds(500));
+  EXPECT_TRUE(Refuses());
+  AnswerProbes({n3}, Milliseconds(1));
+  EXPECT_FALSE(Refuses());
+}
+
+TEST_F(LoadLimitTest, AdmittedRequestsOutlastLongQueuesButNotAnOutage) {
+  for (int i = 0; i < 6; ++i) AnswerProbes({n2, n3}, Milliseconds(500));
+  EXPECT_EQ(*first_answer_, "");
+  replica_.Run(Milliseconds(3500));
+  EXPECT_NE(*first_answer_, "");
 }
 
 }  // namespace
