@@ -8,6 +8,7 @@
 #include "core/base/check.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "sim/store/clients/workload/lua_clients.h"
 #include "sim/store/library.h"
 #include "sim/store/oracles/expected_answer.h"
@@ -15,6 +16,20 @@
 
 namespace paxosstore::sim {
 namespace {
+
+// An object that has held a hash or a large string tells writes from other entries, such as those
+// of a conversion (core/model/key_versions.h).
+bool MayMakeHashOrLargeString(const Operation& operation) {
+  constexpr std::string_view kMakers[] = {"append", "setrange", "setbit", "bitfield", "restore"};
+  const auto is_large = [](const std::string& word) { return word.size() > 32 << 10; };
+  return std::ranges::any_of(operation.commands, [&](const model::Command& command) {
+    const model::CommandGroup group = command.spec->group;
+    return group == model::CommandGroup::kHash || group == model::CommandGroup::kScripting ||
+           (group == model::CommandGroup::kString &&
+            (IS_LOWERED(kFirstChunkBits) || std::ranges::any_of(command.args, is_large))) ||
+           std::ranges::count(kMakers, command.spec->name) > 0;
+  });
+}
 
 // The exception that unwinds the fiber of a client.
 struct ClientEnded {};
@@ -232,10 +247,16 @@ void StoreClient::EndCall(Call& call) {
   if (call.terms.watch == nullptr || operation.fate != Fate::kOk) return;
   group_->judge.tally(kWatchIsolatesName).Judged();
   const std::string_view key = operation.commands[0].Key(0);
-  group_->Report(
-      kWatchIsolatesName,
-      FindMissedChange(history.of(handle.object), history.at(call.terms.watch->terms.handle),
-                       operation, /*has_tag=*/ObjectOfKey(key) != key));
+  const Operation& watch = history.at(call.terms.watch->terms.handle);
+  const std::vector<Operation>& operations = history.of(handle.object);
+  // A key with a version of its own is judged like one with a tag: by the writes in the history.
+  const bool has_tag =
+      ObjectOfKey(key) != key ||
+      !group_->judge.tally(kWatchIsolatesName + std::string(": entries"))
+           .JudgedUnless(operation.version > watch.version.Next() &&
+                             std::ranges::any_of(operations, MayMakeHashOrLargeString),
+                         "the key may have a version of its own");
+  group_->Report(kWatchIsolatesName, FindMissedChange(operations, watch, operation, has_tag));
 }
 
 // --- The fiber ---
