@@ -29,17 +29,22 @@ inline bool HasWrittenFirstKey(const model::Command& command, const model::Reply
   const auto is_one_of = [&command](std::initializer_list<std::string_view> names) {
     return std::ranges::count(names, command.spec->name) > 0;
   };
-  if (is_one_of({"set", "setex", "psetex", "mset", "lset"})) return reply == model::Reply::Ok();
+  if (is_one_of({"set", "setex", "psetex", "mset", "lset", "hmset"}))
+    return reply == model::Reply::Ok();
   if (command.spec->name == "rename")
     return reply == model::Reply::Ok() && command.Key(0) != command.Key(1);
   if (reply.kind == model::Reply::Kind::kBulk)
-    return is_one_of({"getdel", "getset", "lpop", "rpop", "spop", "xadd"});
+    return is_one_of(
+        {"getdel", "getset", "lpop", "rpop", "spop", "xadd", "incrbyfloat", "hincrbyfloat"});
   if (reply.kind != model::Reply::Kind::kInteger) return false;
-  if (is_one_of({"incr", "incrby", "decr", "decrby", "hincrby", "hset", "lpush", "rpush"}))
+  if (is_one_of({"incr", "incrby", "decr", "decrby", "hincrby", "hset", "lpush", "rpush", "append",
+                 "setbit"}))
     return true;
+  if (command.spec->name == "setrange") return !command.args[2].empty();
   return reply.integer > 0 && command.KeyCount() == 1 &&
-         is_one_of(
-             {"del", "setnx", "persist", "hdel", "lrem", "sadd", "srem", "zadd", "zrem", "xdel"});
+         is_one_of({"del", "setnx", "persist", "hdel", "lrem", "sadd", "srem", "zadd", "zrem",
+                    "xdel", "hsetnx", "expire", "pexpire", "expireat", "pexpireat", "unlink",
+                    "delex", "delifeq"});
 }
 
 inline bool HasWrittenBetween(const Operation& other, const Operation& watch,
