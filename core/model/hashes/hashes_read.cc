@@ -4,13 +4,16 @@
 #include <cstdint>
 #include <cstdlib>
 #include <iterator>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/base/cost.h"
 #include "core/base/imports.h"
+#include "core/base/slices.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
 #include "core/model/hashes/hash.h"
@@ -38,20 +41,32 @@ struct Parts {
   bool fields, values;
 };
 
+// Returns the indexes of `fields` in the order of their bytes. A long read pauses during the sort.
+std::vector<size_t> OrderOfFields(const std::vector<std::string>& fields) {
+  std::vector<size_t> order(fields.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::sort(order, [&](size_t a, size_t b) {
+    Spend(paxsim::Nanoseconds(25), 1);
+    KeepWorking();
+    return fields[a] < fields[b];
+  });
+  return order;
+}
+
 Reply AllFields(const Command& command, Keyspace& keys, Parts parts) {
   const Hash hash(keys, command.args[0]);
   if (hash.wrong_type()) return WrongTypeError();
-  std::vector<Reply> items;
-  items.reserve(hash.size() * (parts.fields && parts.values ? 2 : 1));
-  // The fields are sorted as they are read, because a long read can pause only in the scan.
-  FieldMap fields;
+  std::vector<std::string> fields, values;
   hash.ScanAll([&](std::string_view field, std::string_view value) {
-    fields.emplace(std::string(field), std::string(parts.values ? value : ""));
+    fields.emplace_back(field);
+    if (parts.values) values.emplace_back(value);
     return true;
   });
-  for (auto& [field, value] : fields) {
-    if (parts.fields) items.push_back(Reply::Bulk(field));
-    if (parts.values) items.push_back(Reply::Bulk(std::move(value)));
+  std::vector<Reply> items;
+  items.reserve(values.size() + (parts.fields ? fields.size() : 0));
+  for (const size_t i : OrderOfFields(fields)) {
+    if (parts.fields) items.push_back(Reply::Bulk(std::move(fields[i])));
+    if (parts.values) items.push_back(Reply::Bulk(std::move(values[i])));
   }
   const bool is_map = parts.fields && parts.values;
   return is_map ? Reply::Map(std::move(items)) : Reply::Array(std::move(items));
