@@ -302,7 +302,10 @@ void Forwarder::OnTimer(uint64_t number) {
   ForwardedRequest& forwarded = forwarded_.at(number);
   const Instant now = context_.clock->Now();
   const Duration usual = UsualTimeOf(forwarded);
-  if (now >= forwarded.timeout_at && retries_.IsQueued(forwarded, forwarded_.size(), now))
+  const auto has_queue = [&](NodeId node) {
+    return retries_.HasQueue(node, forwarded, forwarded_.size(), now);
+  };
+  if (now >= forwarded.timeout_at && std::ranges::any_of(forwarded.order, has_queue))
     forwarded.Extend(now, request_timeout_);
   if (!forwarded.IsProbed() || !HasMissedProbe(detector_, forwarded.asked, now)) {
     if (now < forwarded.timeout_at ||
@@ -315,7 +318,8 @@ void Forwarder::OnTimer(uint64_t number) {
     }
     detector_.request_time().NoteLate(forwarded.asked);
     if (!forwarded.writes) read_time_.NoteLate(forwarded.asked);
-    detector_.OnFailure(forwarded.asked, forwarded.service(), forwarded.asked_at, now);
+    if (!has_queue(forwarded.asked))
+      detector_.OnFailure(forwarded.asked, forwarded.service(), forwarded.asked_at, now);
     // A replica that was never measured only seems too far away for a probe. Without one, a request
     // would try it again every second.
     const bool is_measured = detector_.RoundTrip(forwarded.asked, Instant{INT64_MIN}).has_value();

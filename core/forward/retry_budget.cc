@@ -61,14 +61,13 @@ Duration RetryBudget::FastestTime(const ForwardedRequest& forwarded, Instant now
   return fastest.value_or(Duration());
 }
 
-bool RetryBudget::IsQueued(const ForwardedRequest& forwarded, size_t open, Instant now) const {
+bool RetryBudget::HasQueue(NodeId replica, const ForwardedRequest& forwarded, size_t open,
+                           Instant now) const {
   if (open < THRESHOLD(kAdmittedRequests, size_t{16}) || PLANTED_BUG(kResendsIgnoreLoad))
     return false;
-  return std::ranges::any_of(forwarded.order, [&](NodeId node) {
-    const Record& record = RecordOf(node, forwarded);
-    return record.served_at > now - request_timeout_ / 2 &&
-           record.request_time.estimate() > kSlowRequestTime;
-  });
+  const Record& record = RecordOf(replica, forwarded);
+  return record.served_at > now - request_timeout_ / 2 &&
+         record.request_time.estimate() > kSlowRequestTime;
 }
 
 bool RetryBudget::MayRetry(const ForwardedRequest& forwarded, Instant now) const {
@@ -83,17 +82,23 @@ bool RetryBudget::MayRetry(const ForwardedRequest& forwarded, Instant now) const
   const uint64_t others = repeated_.size() - repeated_.count(forwarded.query.request.forward_id);
   if (asked.served_at > now - std::max(waited / 2, asked.request_time.estimate() * 2))
     return others + debt_ / kServedPerRetry < kRetriesAtOnce;
+  // A replica with a long queue answers in waves, so a pause does not show that it has stopped.
+  const bool is_between_waves = asked.request_time.estimate() > kSlowRequestTime &&
+                                asked.served_at > now - request_timeout_ / 4;
+  if (is_between_waves) return others < kRetriesAtOnce;
   return asked.overtaken || others < kRetriesAtOnce ||
          waited >= std::clamp(fastest * 8, request_timeout_ / 6, wait_max);
 }
 
-bool RetryBudget::TakeRetry(const ForwardedRequest& forwarded, Instant now) {
+bool RetryBudget::TakeRetry(ForwardedRequest& forwarded, Instant now) {
   if (forwarded.query.newer_than.has_value() || PLANTED_BUG(kResendsIgnoreLoad)) return true;
   if (!MayRetry(forwarded, now)) {
     DECISION(forwarded.query.request.object,
              "keeps waiting for node {} after {} (requests take {}, and {} are being repeated)",
              forwarded.asked, now - forwarded.asked_at, FastestTime(forwarded, now),
              repeated_.size());
+    forwarded.timeout_at =
+        now + std::min((now - forwarded.asked_at) / 4, kForwarderDetection.timeout_max);
     return false;
   }
   repeated_.try_emplace(forwarded.query.request.forward_id, forwarded.asked);

@@ -29,12 +29,12 @@ class RetryBudget {
   void OnServed(NodeId replica, const ForwardedRequest& forwarded, uint64_t attempt, Instant now);
   // Records that `forwarded` has ended, with any outcome.
   void OnEnd(const ForwardedRequest& forwarded);
-  // Returns whether `forwarded` seems to wait in a long queue that advances. `open` is the number
-  // of forwarded requests.
-  bool IsQueued(const ForwardedRequest& forwarded, size_t open, Instant now) const;
+  // Returns whether `replica` seems to be working through a long queue of requests like
+  // `forwarded`. `open` is the number of all forwarded requests.
+  bool HasQueue(NodeId replica, const ForwardedRequest& forwarded, size_t open, Instant now) const;
   // Returns whether the current attempt of `forwarded`, which has timed out, may be given up. If
-  // so, charges the budget.
-  bool TakeRetry(const ForwardedRequest& forwarded, Instant now);
+  // so, charges the budget, and otherwise postpones the timeout.
+  bool TakeRetry(ForwardedRequest& forwarded, Instant now);
 
  private:
   // How one replica has served either reads or writes.

@@ -24,7 +24,10 @@ class RetryBudgetTest : public testing::Test {
       budget_.OnServed(replica, SentAgo(each), /*attempt=*/0, now_);
     }
   }
-  bool RetriesAfter(Duration time) { return budget_.TakeRetry(SentAgo(time), now_); }
+  bool RetriesAfter(Duration time) {
+    ForwardedRequest forwarded = SentAgo(time);
+    return budget_.TakeRetry(forwarded, now_);
+  }
 
   RetryBudget budget_{Seconds(3)};
   uint64_t last_id_ = 0;
@@ -42,7 +45,7 @@ TEST_F(RetryBudgetTest, ARequestWaitsForASlowReplicaUnlessAnotherIsFaster) {
 TEST_F(RetryBudgetTest, NeedlessRetriesUseUpTheBudget) {
   Serve(kAsked, 2, Milliseconds(1));
   for (int i = 0; i < 6; ++i) {
-    const ForwardedRequest late = SentAgo(Milliseconds(20));
+    ForwardedRequest late = SentAgo(Milliseconds(20));
     EXPECT_TRUE(budget_.TakeRetry(late, now_));
     budget_.OnServed(kAsked, late, /*attempt=*/0, now_);
     budget_.OnEnd(late);
@@ -57,7 +60,7 @@ TEST_F(RetryBudgetTest, NeedlessRetriesUseUpTheBudget) {
 }
 
 TEST_F(RetryBudgetTest, AllRequestsLeaveASilentReplicaOnceARetryHasSucceeded) {
-  const ForwardedRequest first = SentAgo(Milliseconds(20));
+  ForwardedRequest first = SentAgo(Milliseconds(20));
   EXPECT_TRUE(budget_.TakeRetry(first, now_));
   for (int i = 1; i < 6; ++i) EXPECT_TRUE(RetriesAfter(Milliseconds(20)));
   EXPECT_FALSE(RetriesAfter(Milliseconds(20)));
