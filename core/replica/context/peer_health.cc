@@ -203,9 +203,14 @@ Duration PeerHealth::ResendTimeout(NodeId node) const {
   return TimeoutForRoundTrip(detector.round_trips(node).estimate(), core_->options);
 }
 
-Duration PeerHealth::TimeLeft(const Group& group, Duration waited) {
+Duration PeerHealth::TimeLeft(const Group& group, Duration waited, Instant due) {
   Probe(group);
   const Duration timeout = ResendTimeout(group), least = core_->options.resend_after;
+  // Probes need two round trips to confirm a queue, but a late timer shows that of this thread at
+  // once. A vote passes about six such queues.
+  const Duration lateness = core_->Now() - due;
+  if (lateness > least / 2 && waited < lateness * 12 && !PLANTED_BUG(kResendsIgnoreLoad))
+    return least / 4;
   if (timeout == least || waited >= timeout) return {};
   SOMETIMES(kTimeoutFollowedRoundTrip);
   // The wait at most doubles, because the probes may show that the queues are gone.
@@ -229,13 +234,14 @@ void PeerHealth::Probe(const Group& group) {
 bool PeerHealth::IsProbeDue(NodeId node) const {
   const auto found = probes_.find(node);
   if (found == probes_.end()) return true;
-  // The probes of a silent peer become rarer.
+  // A peer that is slow or silent is probed less often.
   const Probes& probes = found->second;
   const Duration silence =
       probes.last > probes.last_answered ? probes.last - probes.first_unanswered : Duration();
-  return core_->Now() - probes.last >=
-         std::max({core_->options.resend_after, ResendTimeout(node) / 2,
-                   std::min(silence, core_->options.resend_after * 4)});
+  const Duration timeout = ResendTimeout(node), least = core_->options.resend_after;
+  const Duration interval =
+      timeout > least ? std::max(timeout / 2, least * 4) : std::clamp(silence, least, least * 4);
+  return core_->Now() - probes.last >= interval;
 }
 
 bool PeerHealth::MissesProbes(NodeId node) const {
@@ -263,7 +269,9 @@ bool PeerHealth::WantsProbe(NodeId node, const Heartbeat* received) const {
        found->second.last == core_->Now()))
     return false;
   const RoundTripFilter& trips = detector.round_trips(node);
-  return trips.samples() < 2 || HasQueued(trips.newest(), trips, core_->options);
+  if (trips.samples() < 2) return true;
+  const bool is_unconfirmed = trips.newest() > trips.estimate() * 2;
+  return HasQueued(trips.newest(), trips, core_->options) && (is_unconfirmed || IsProbeDue(node));
 }
 
 Instant PeerHealth::BeginProbe(NodeId node) {

@@ -83,9 +83,10 @@ class PeerHealth {
   Duration ResendTimeout(const Group& group) const;
   // Returns the same for a message to `node`.
   Duration ResendTimeout(NodeId node) const;
-  // Call this when the timer for answers from `group` has expired after `waited`. Returns zero if
-  // the answers are overdue, and otherwise the time after which to call it again. Probes the group.
-  Duration TimeLeft(const Group& group, Duration waited);
+  // Call this when the timer for answers from `group`, which was due at `due`, runs after `waited`.
+  // Returns zero if the answers are overdue, and otherwise the time after which to call it again.
+  // Probes the group.
+  Duration TimeLeft(const Group& group, Duration waited, Instant due);
   // Returns how much of the round trip to a quorum of `group` is spent in queues, or zero if
   // that is little.
   Duration QueueDelay(const Group& group) const;

@@ -59,10 +59,13 @@ void Alarms::Set(Object& object, const ProtocolStep::SetAlarm& set) {
 // Resends after `wait`, or later if the round trips or the budget demand it. These are consulted
 // only when the timer expires, so an answer in time costs nothing.
 void Alarms::AwaitAnswers(Object& object, Duration waited, Duration wait) {
-  const auto on_end = [this, &object, total = waited + wait] {
+  const Instant now = core_->TimeOfTurn();
+  const auto on_end = [this, &object, since = now - waited,
+                       due = now + std::max(wait, Duration())] {
+    const Duration total = core_->Now() - since;
     objects_->Touch(object);
     object.host.timer = TimerId();
-    const Duration left = members_->health.TimeLeft(object.log().group(), total);
+    const Duration left = members_->health.TimeLeft(object.log().group(), total, due);
     if (left == Duration()) return budget_.Resend(object);
     DECISION(object.name, "waits another {} for answers, because round trips are long", left);
     AwaitAnswers(object, total, left);

@@ -17,7 +17,8 @@ void PendingWatch::Watch(Object& object) {
 
 void PendingWatch::Arm(Duration delay) {
   armed_ = true;
-  core_->seam.executor->After(delay, core_->Guarded([this] { SettleDue(); }));
+  core_->seam.executor->After(
+      delay, core_->Guarded([this, due = core_->Now() + delay] { SettleDue(due); }));
 }
 
 void PendingWatch::Settle(Object& object) {
@@ -30,14 +31,14 @@ void PendingWatch::Settle(Object& object) {
   objects_->Settle(object);
 }
 
-void PendingWatch::SettleDue() {
+void PendingWatch::SettleDue(Instant due) {
   armed_ = false;
   const Instant now = core_->Now();
   while (!watched_.empty() && watched_.front().host.settle_at <= now) {
     Object& object = watched_.front();
     // The proposer gets the time for one resend.
     const Duration waited = now - object.host.settle_at + core_->options.settle_after;
-    const Duration left = health_->TimeLeft(object.log().group(), waited / 2);
+    const Duration left = health_->TimeLeft(object.log().group(), waited / 2, due);
     if (left > Duration()) return Arm(left * 2);
     Settle(object);
   }

@@ -29,7 +29,7 @@ class PendingWatch {
 
  private:
   void Arm(Duration delay);
-  void SettleDue();
+  void SettleDue(Instant due);
 
   ShardCore* core_;
   PeerHealth* health_;

@@ -197,18 +197,20 @@ void ReceivedBundles::PromoteAll() {
 
 void ReceivedBundles::Arm(Instant at) {
   armed_ = true;
-  core_->seam.executor->After(at - core_->TimeOfTurn(), core_->Guarded([this] { SettleOldest(); }));
+  core_->seam.executor->After(
+      at - core_->TimeOfTurn(),
+      core_->Guarded([this, due = std::max(at, core_->TimeOfTurn())] { SettleOldest(due); }));
 }
 
 // The proposer of a bundle gets the time for one resend, as in PendingWatch.
-void ReceivedBundles::SettleOldest() {
+void ReceivedBundles::SettleOldest(Instant due) {
   armed_ = false;
   const Instant now = core_->TimeOfTurn();
   if (!by_arrival_.empty() && by_arrival_.front().settle_at <= now) {
     const Received& oldest = by_arrival_.front();
     if (const Group* const group = members_->groups.Of(oldest.items.front().object)) {
       const Duration waited = now - oldest.settle_at + core_->options.settle_after;
-      const Duration left = members_->health.TimeLeft(*group, waited / 2);
+      const Duration left = members_->health.TimeLeft(*group, waited / 2, due);
       if (left > Duration()) return Arm(now + left * 2);
     }
     PromoteOldest(/*settle=*/true);

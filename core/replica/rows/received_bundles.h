@@ -65,7 +65,7 @@ class ReceivedBundles {
   Row RowOf(Received& received, size_t index) const;
   void PromoteOldest(bool settle);
   void Arm(Instant at);
-  void SettleOldest();
+  void SettleOldest(Instant due);
 
   ShardCore* core_;
   Members* members_;

@@ -71,7 +71,14 @@ void RowRequests::Schedule(ActiveRow& active) {
 
 void RowRequests::PostStart() {
   posted_at_ = core_->Now();
-  core_->seam.executor->Post(core_->Guarded([this] { StartScheduled(); }));
+  auto start = core_->Guarded([this] { StartScheduled(); });
+  // While messages wait in long queues, a pause adds little latency, and fuller bundles save work.
+  const Duration pause = scheduled_.size() == 1 && scheduled_.front()->stage == Stage::kScheduled
+                             ? members_->health.QueueDelay(*scheduled_.front()->group)
+                             : Duration();
+  if (pause == Duration()) return core_->seam.executor->Post(std::move(start));
+  core_->seam.executor->After(std::min(pause, core_->options.request_timeout / 32),
+                              std::move(start));
 }
 
 void RowRequests::StartScheduled() {
