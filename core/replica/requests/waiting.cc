@@ -258,8 +258,6 @@ void Waiting::Take(const std::string& object, const model::Command& look, const 
     crowd.index.OnRead(source, level.count > 0);
     if (level.count != 0) visit_next(source, 0);
   }
-  if (!crowd.index.HasStale() && *crowd.known_upto >= result.version)
-    crowd.empty_at = *crowd.known_upto;
   RemoteShares remote(context_.order, object, levels);
   std::optional<WaitingOrder::Remote> yields_to;
   for (const uint64_t serial : to_visit) {
@@ -455,10 +453,13 @@ void Waiting::OnTime(const std::string& object, const WaiterPtr& waiter) {
 void Waiting::FinishOne(const std::string& object) {
   const auto found = crowds_.find(object);
   if (found == crowds_.end() || --found->second.open > 0) return;
+  Crowd& crowd = found->second;
+  if (!crowd.index.HasStale() && crowd.known_upto >= crowd.read_version)
+    crowd.empty_at = *crowd.known_upto;
   Announce(object);
-  if (found->second.waiters.empty()) {
+  if (crowd.waiters.empty()) {
     crowds_.erase(found);
-  } else if (found->second.changed) {
+  } else if (crowd.changed) {
     Serve(object);
   }
 }
