@@ -80,6 +80,8 @@ std::vector<Op*> DelegatedRequests::Select(Object& object, EntryId known) {
   uint64_t bytes = 0;
   for (OpPtr& op : queued) {
     if (!ops.empty() && (commands >= kDelegatedCommandsMax || bytes >= kDelegatedBytesMax)) break;
+    // The owner would forget the first requests of a larger round before it had served the last.
+    if (ops.size() > core_->options.request_window) break;
     const auto follows = [&op](const std::set<uint64_t>& connections) {
       const auto has = [&](const OpPtr& one) {
         return connections.contains(one->request.connection);

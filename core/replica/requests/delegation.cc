@@ -46,6 +46,14 @@ bool Delegation::IsDue(const Object& object) const {
   if (!contention.delegating.has_value() || now >= contention.delegating->until) return false;
   // The owner proposes nothing while it honours a claim of this replica.
   if (contention.own.has_value() && now < contention.own->claimed_until) return false;
+  // Nodes without a replica send their writes to the preferred one. If they fill whole entries,
+  // that replica has to become the owner, or each write would take two hops.
+  const auto forwarded = std::ranges::count_if(object.requests.queued, [](const OpPtr& op) {
+    return op->writes && op->request.forwarder != NodeId() && !op->request.delegated;
+  });
+  if (forwarded * 2 > core_->options.request_window &&
+      members_->Preferred(object.name) == core_->seam.self)
+    return false;
   const NodeId owner = OwnerOfNextEntry(object);
   return owner != core_->seam.self && object.log().group().Contains(owner) &&
          core_->seam.network->Connected(owner) && DelegatedRequests::Suit(object);
@@ -188,6 +196,10 @@ void Delegation::Complete(Object& object, const Round& round) {
     if (state->served.value() > round.known.value() + round.versions.size())
       Prolong(*state, core_->Now() - round.begun);
   }
+  // A long pipeline needs many rounds, and must not time out while they succeed.
+  if (!round.versions.empty() && object.HasQueued() &&
+      object.requests.queued.front()->deadline <= round.begun + core_->options.request_timeout / 2)
+    core_->scheduler->OnProgress(object);
   Close(object.name);
   queue_->Reschedule(object);
 }

@@ -52,7 +52,7 @@ struct DelegatingReplica final : ServingReplica, OwnerLink {
   }
   // Answers the last call. A success has the replies 1, 2, 3 and so on.
   void Reply(Outcome outcome) {
-    Result result{outcome, {}, EntryId(3 + calls.size()), {}};
+    Result result{outcome, {}, EntryId(3 + calls.size() * (1 + foreign_entries)), {}};
     while (outcome == Outcome::kOk && result.replies.size() < calls.back().request.commands.size())
       result.replies.push_back(model::Reply::Integer(std::ssize(result.replies) + 1));
     std::exchange(calls.back().done, nullptr)(std::move(result));
@@ -61,6 +61,7 @@ struct DelegatingReplica final : ServingReplica, OwnerLink {
   const std::optional<Batch>& batch() { return objects.Find("k")->requests.batch; }
 
   const std::string* first = nullptr;
+  uint64_t foreign_entries = 0;  // The owner writes this many other entries in each round.
   std::deque<Call> calls;
   std::deque<std::optional<Result>> results;
 };
@@ -135,6 +136,17 @@ TEST(Delegation, ADelegatedRequestIsNotPassedOn) {
   const auto& result = replica.Send(0, "INCR k", /*delegated=*/true);
   replica.Run(Milliseconds(1));
   EXPECT_EQ(result.value().outcome, Outcome::kRefused);
+}
+
+TEST(Delegation, ALongPipelineDoesNotTimeOutWhileItsRoundsSucceed) {
+  DelegatingReplica replica;
+  replica.foreign_entries = 1;
+  for (int i = 0; i < 220; ++i) replica.Send(1, "SET k " + std::string(256 << 10, 'v'));
+  while (replica.calls.back().done != nullptr) {
+    replica.Run(Milliseconds(16));
+    replica.Reply(Outcome::kOk);
+  }
+  EXPECT_EQ(replica.results.back().value().outcome, Outcome::kOk);
 }
 
 TEST(Delegation, TheOnlyWriterTakesTheObjectOver) {
