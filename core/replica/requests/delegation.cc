@@ -37,6 +37,14 @@ void StopDelegatingTo(NodeId failed, Object& object) {
     object.requests.contention->delegating.reset();
 }
 
+// Call this when the owner has made progress. A long pipeline needs many rounds, and a distant
+// owner needs long for one.
+void ExtendNearDeadlines(ShardCore& core, Object& object) {
+  if (object.HasQueued() &&
+      object.requests.queued.front()->deadline <= core.Now() + core.options.request_timeout / 2)
+    core.scheduler->OnProgress(object);
+}
+
 }  // namespace
 
 bool Delegation::IsDue(const Object& object) const {
@@ -61,7 +69,10 @@ bool Delegation::IsDue(const Object& object) const {
 
 bool Delegation::OnChosen(Object& object) {
   if (const auto open = rounds_.find(object.name); open != rounds_.end()) {
-    if (OwnerOfNextEntry(object) == open->second.owner) open->second.progress_at = core_->Now();
+    if (OwnerOfNextEntry(object) == open->second.owner) {
+      open->second.progress_at = core_->Now();
+      ExtendNearDeadlines(*core_, object);
+    }
     AnswerFromWindow(object, open->second);
     return true;
   }
@@ -196,10 +207,7 @@ void Delegation::Complete(Object& object, const Round& round) {
     if (state->served.value() > round.known.value() + round.versions.size())
       Prolong(*state, core_->Now() - round.begun);
   }
-  // A long pipeline needs many rounds, and must not time out while they succeed.
-  if (!round.versions.empty() && object.HasQueued() &&
-      object.requests.queued.front()->deadline <= round.begun + core_->options.request_timeout / 2)
-    core_->scheduler->OnProgress(object);
+  if (!round.versions.empty()) ExtendNearDeadlines(*core_, object);
   Close(object.name);
   queue_->Reschedule(object);
 }
