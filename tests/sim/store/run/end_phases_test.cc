@@ -102,9 +102,18 @@ TEST(HotKey, NeedsAtMostOnePrepareForAHundredWrites) {
   EXPECT_LE(report.shards.prepares * 100, report.shards.writes);
 }
 
-TEST_F(LoadPhase, ARequestThatTimesOutHasStarved) {
-  scenario_.load = {.expensive = LoadSpec::Expensive::kLoop, .slowness = 2000};
-  EXPECT_EQ(FirstFailure(1), kNoStarvationName);
+TEST_F(LoadPhase, FindsAWriteThatHoldsTheThread) {
+  scenario_.load = {.expensive = LoadSpec::Expensive::kScript};
+  ActivatePlantedBug(PlantedBug::kWritesHoldThread);
+  EXPECT_EQ(FirstFailure(1), kShortWaitsName);
+}
+
+TEST_F(LoadPhase, FindsACollapseByResends) {
+  scenario_.load = {.burst = LoadSpec::Burst::kHashes, .slowness = 160, .in_flight = 128};
+  ActivatePlantedBug(PlantedBug::kResendsIgnoreLoad);
+  const std::string oracle = FirstFailure();
+  EXPECT_TRUE(oracle == kNoStarvationName || oracle == kOverloadName || oracle == kRecoveryName)
+      << oracle;
 }
 
 TEST_F(EndPhases, AnIdleClusterRemovesItsTombstones) {
