@@ -1,5 +1,6 @@
 """Tests how tools/bench/instructions reads a profile and judges budgets, and how tools/bench/growth judges costs."""
 
+import json
 import os
 import sys
 import unittest
@@ -55,6 +56,14 @@ class BudgetTest(unittest.TestCase):
 
     def test_a_figure_without_a_budget_fails(self):
         self.assertIn("no budget", self.violations(messages=1))
+
+    def test_the_budgets_of_the_slow_path_stay_near_the_best_case_with_the_same_keys(self):
+        with open(os.path.join(TOOLS, "bench", "instructions.json"), encoding="utf-8") as file:
+            budgets = json.load(file)
+        margin = 1 + report.MARGIN_PERCENT / 100
+        for case, best in [("set-spread", "set"), ("set-six", "set"), ("set-dead", "set-new"), ("set-slow", "set-new")]:
+            self.assertLessEqual(budgets[case]["messages"] * margin, 0.5, case)
+            self.assertLessEqual(budgets[case]["instructions"] * margin, 2 * budgets[best]["instructions"], case)
 
     def test_counting_nothing_fails(self):
         self.assertIn("broken", self.violations(instructions=0))
