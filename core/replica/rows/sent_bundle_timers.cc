@@ -116,7 +116,12 @@ bool SentBundles::Resend(SentBundle& bundle) {
            bundle.message.number, waited, group.NodesIn(answered));
   ++core_->stats.resends;
   objects_->unanimity.OnUnanswered(bundle.message.ballot);
-  SendTo(bundle, bundle.asked & ~answered);
+  if (bundle.message.prepares && open < bundle.rows.size()) {
+    // A prepare reports its sender's state, which is outdated for the items that have left.
+    Send(MoveItems(bundle, bundle.open, /*prepares=*/true));
+  } else {
+    SendTo(bundle, bundle.asked & ~answered);
+  }
   // The interval doubles as that of an Object does.
   const Duration interval_max =
       std::max(core_->options.resend_after * 14, members_->health.ResendTimeout(group));

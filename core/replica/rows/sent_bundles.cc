@@ -131,30 +131,42 @@ void SentBundles::Propose(ActiveRow& active, const Row& row, Ballot ballot,
   objects_->rows.Vote(row, VoteOfRow(row.stored, version, ballot, *active.group).value(), value);
 }
 
-// Moves open items to a new bundle: prepares to their accept requests, and accept requests at a
-// unanimous ballot to their prepares. REQUIRES: this replica's records of the items are durable.
+// Moves open items to a new bundle at the ordinary ballot, which the caller has to send. REQUIRES:
+// this replica's records of the items are durable.
+SentBundle& SentBundles::MoveItems(SentBundle& bundle, ItemSet items, bool prepares) {
+  const RowBallots ballots{bundle.message.ballot, bundle.message.accepted()};
+  const Ballot ballot =
+      bundle.message.prepares ? ballots.promised : FirstOrdinaryBallot(*bundle.group);
+  SentBundle& next = NewBundle(*bundle.group, ballot, /*awaits_disk=*/prepares);
+  next.message.earlier_vote = ballots.accepted;
+  bundle.open &= ~items;
+  ForEachItem(items, [&](size_t i) {
+    ActiveRow& active = *bundle.rows[i];
+    AddProposal(next, active, active.item.previous_chosen_at, ValueOf(active),
+                (bundle.contested & OnlyItem(i)) != 0);
+    const Row row = objects_->rows.Find(active.name, &active.handle);
+    CHECK(IsPendingAt(row.stored, active.started.entry.Previous(), ballots));
+    objects_->rows.NoteSynced(row);
+  });
+  return next;
+}
+
+// Sends the accept requests of prepared items, or the prepares of items at a unanimous ballot.
 //
 // A bit of a promise says that its sender has voted for nothing, or for the item's own value. So no
 // other value has to be adopted.
 void SentBundles::BeginNextPhase(SentBundle& bundle, ItemSet items) {
-  const Group& group = *bundle.group;
   const bool prepares = !bundle.message.prepares;
-  const Ballot ballot = prepares ? FirstOrdinaryBallot(group) : bundle.message.ballot;
-  SentBundle& next = NewBundle(group, ballot, /*awaits_disk=*/prepares);
-  const Ballot earlier_vote = next.message.earlier_vote = bundle.message.accepted();
-  bundle.open &= ~items;
-  ForEachItem(items, [&](size_t i) {
-    ActiveRow& active = *bundle.rows[i];
+  SentBundle& next = MoveItems(bundle, items, prepares);
+  const Ballot ballot = next.message.ballot;
+  ForEachItem(next.open, [&](size_t i) {
+    ActiveRow& active = *next.rows[i];
     const EntryId entry = active.started.entry;
     const std::string_view encoded = ValueOf(active);
-    AddProposal(next, active, active.item.previous_chosen_at, encoded,
-                (bundle.contested & OnlyItem(i)) != 0);
     DECISION(active.name, "{} ballot {} for entry {}, and moves to bundle {}",
              prepares ? "prepares" : "has a quorum of promises of", ballot, entry,
              next.message.number);
     const Row row = objects_->rows.Find(active.name, &active.handle);
-    CHECK(IsPendingAt(row.stored, entry.Previous(), {bundle.message.ballot, earlier_vote}));
-    objects_->rows.NoteSynced(row);
     if (!prepares) {
       ValueView value;
       CHECK(ParseValue(encoded, &value));

@@ -92,6 +92,7 @@ class SentBundles {
   SentBundle* Unsent(const Group& group, Ballot ballot, bool awaits_disk) const;
   SentBundle& NewBundle(const Group& group, Ballot ballot, bool awaits_disk);
   SentBundle& BundleFor(const Group& group, Ballot ballot, bool awaits_disk);
+  SentBundle& MoveItems(SentBundle& bundle, ItemSet items, bool prepares);
   void BeginNextPhase(SentBundle& bundle, ItemSet items);
   void Send(SentBundle& bundle);
   void SendAfterSync(SentBundle& bundle);
