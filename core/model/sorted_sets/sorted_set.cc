@@ -82,7 +82,7 @@ void SortedSet::RemoveRun(std::span<const std::string> run) {
 void SortedSet::RemovePart(Part part, bool reverse, Visit visit) {
   std::vector<std::string> run;
   Scan(part, reverse, [&](std::string_view member, Score score) {
-    run.push_back(Stored(Encode(score)).append(member));
+    run.emplace_back(Stored(Encode(score))).append(member);
     return visit(member, score);
   });
   if (reverse) std::ranges::reverse(run);
