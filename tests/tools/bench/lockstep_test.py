@@ -80,7 +80,7 @@ class GrowthTest(unittest.TestCase):
                 (linear, "value", (2500, 10, 10), []),
                 (linear, "value", (10_000, 10, 1000), ["instructions"]),
                 (linear, "keys", (40, 10, 10), ["instructions"])]:
-            self.assertEqual(growth.excesses(case, [varied], growth.Cost(10, 10, 10), growth.Cost(*large)), expected, large)
+            self.assertEqual(growth.excesses(case, 0, [varied], growth.Cost(10, 10, 10), growth.Cost(*large)), expected, large)
 
 
 if __name__ == "__main__":

@@ -37,6 +37,7 @@ COMMANDS = {
     "ZADD 100": (lambda n, draw: ("ZADD", key(0), *(word for i in range(100 * n, 100 * n + 100) for word in (str(i), key(i)))), rb":100\r"),
     "ZREMRANGEBYRANK": (lambda n, draw: ("ZREMRANGEBYRANK", key(0), "1", "10000"), rb":10000\r"),
 }
+LONG_COMMANDS = {"ZADD 100", "ZREMRANGEBYRANK"}  # The nodes may apply their entries in slices, which takes many turns.
 
 
 def known_keys(draw, written):
@@ -118,6 +119,8 @@ class _Clients:
                     raise ClusterError(f"{command} was answered with {reply!r}")
             self._cluster.idle(len(wave) * TIME_PER_OPERATION, steps=1)
         self._cluster.idle(30 * MILLISECOND, steps=3)
+        if command in LONG_COMMANDS:
+            self._cluster.idle(300 * MILLISECOND, steps=300)
 
     def counters(self):
         observers = self._observers[:len(self._cluster.nodes)]

@@ -16,7 +16,7 @@ SMALL = {"value": 40, "keys": 40, "waiters": 10, "watchers": 10, "subscribers": 
 SCALE = 100
 LOGARITHM = 3  # log(4000) / log(40) is 2.25, but an index grows by whole levels.
 DATABASES = (1, 0)  # All keys of database 1 share one object. In database 0, each key is an object.
-RUNS = 3
+RUNS = 5
 # Nothing is flushed or evicted. Otherwise the small data would be in memory and the large data in files, which looks like growth.
 SETTINGS = """threads: 1 store { segment_size: "64MiB" } engines { lsm { memtable_size: "1GiB" } }
 consensus { resident_max: "2GiB" backlog_max: "4GiB" anti_entropy_every: "60m" }"""
@@ -39,9 +39,10 @@ def names_in(case):
     return {words[0].lower() for words in commands_of(case)}
 
 
-def excesses(case, varied, small, large):
+def excesses(case, database, varied, small, large):
     """Returns the figures of `large` that are too high. The sizes `varied` are SCALE times those of `small`."""
-    allowed = LOGARITHM * max(SCALE if set(case.grows_with.split(",")) & set(varied) else 1, large.traffic / small.traffic)
+    grows_with = case.grows_with.replace("tag", "keys" if database != 0 else "1").split(",")
+    allowed = LOGARITHM * max(SCALE if set(grows_with) & set(varied) else 1, large.traffic / small.traffic)
     # The node also writes a few bytes to the driver, so no figure is zero.
     return [figure for figure in ("instructions", "written_bytes") if getattr(large, figure) > allowed * getattr(small, figure)]
 
@@ -100,9 +101,9 @@ def _run(cluster, session, case, size, run):
 
 def _cost(cluster, session, case, size):
     """The first run may convert a value or fill a cache, and the median leaves out a step of background work. Neither
-    matters beside a linear cost, so such a case runs once."""
+    matters beside a linear cost, so a case with a large value, or one that covers all keys, runs once."""
     first = _run(cluster, session, case, size, 1)
-    if case.grows_with != "1":
+    if "keys" in case.grows_with or (case.grows_with == "value" and size > SMALL["value"]):
         return first
     return Cost(*map(statistics.median, zip(*(_run(cluster, session, case, size, 2 + run) for run in range(RUNS)))))
 
@@ -123,7 +124,8 @@ def measure(varied, chosen, binary, preload, parent):
         names = {name for name, _, flags, first_key, *_ in sessions[0].call("COMMAND")
                  if (first_key != "0" or {"write", "readonly", "movablekeys"} & set(flags)) and not name.endswith("subscribe")}
         cluster.command(START_COUNTING)
-        for case in chosen:
+        # A large write can force a flush, so the cases with a constant cost come first.
+        for case in sorted(chosen, key=lambda case: case.grows_with not in ("1", "tag")):
             for database, session in sessions.items():
                 try:
                     costs[case, database] = _cost(cluster, session, case, sizes["value"])

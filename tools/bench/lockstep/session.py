@@ -3,7 +3,7 @@
 import io
 
 from live.cluster import ClusterError
-from lockstep.cluster import ROUNDS_MAX
+from lockstep.cluster import MILLISECOND, ROUNDS_MAX
 
 
 class ErrorReply(ClusterError):
@@ -63,3 +63,4 @@ class Session(io.RawIOBase):
                 self.send(*words)
             for _ in batch:
                 self.receive()
+            self._cluster.idle(30 * MILLISECOND, steps=1)
