@@ -25,15 +25,23 @@ bool Advances(const Object& object, const ShardCore& core) {
   return core.Now() - object.chosen_at() < core.options.request_timeout / 2;
 }
 
-// Returns why the object's proposal or read has not ended.
-const char* WhyUndecided(const Object& object, const ShardCore& core) {
+// Returns whether the object's queue advances, because this replica has recently won an entry.
+bool WinsEntries(const Object& object, const ShardCore& core) {
+  const ValuePtr& newest = object.log().chosen_value();
+  return Advances(object, core) && newest != nullptr && newest->id.proposer == core.seam.self;
+}
+
+// Returns why the object's proposal or read has not ended. `is_loaded` says whether events wait
+// long for the thread of a replica.
+const char* WhyUndecided(const Object& object, const ShardCore& core, bool is_loaded) {
+  if (is_loaded) return "the nodes that hold the key are overloaded";
   if (object.IsContended() && Advances(object, core)) return "other nodes are writing the same key";
   if (object.HasBatch() && object.writes_in_flight() > 0) return "the disk of this node is slow";
   return "no quorum answered";
 }
 
 // Returns what the object's queued requests wait for.
-const char* WhyQueued(const Object& object, const ShardCore& core) {
+const char* WhyQueued(const Object& object, const ShardCore& core, bool is_loaded) {
   if (object.log().recovering()) return "this node is recovering the key from the other nodes";
   if (object.AwaitsCopy()) return "this node is copying the key from another node";
   if (object.IsEvaluating()) return "a command on this key takes too long";
@@ -42,7 +50,8 @@ const char* WhyQueued(const Object& object, const ShardCore& core) {
     return "the disk of this node is slow";
   if (Advances(object, core) && !object.IsContended())
     return "too many requests are waiting for this key";
-  return object.requests.scheduled ? "this node is overloaded" : WhyUndecided(object, core);
+  return object.requests.scheduled ? "this node is overloaded"
+                                   : WhyUndecided(object, core, is_loaded);
 }
 
 }  // namespace
@@ -87,14 +96,16 @@ void Deadlines::Poll() {
 void Deadlines::Expire(Object& object) {
   const Instant now = core_->Now();
   const Duration timeout = core_->options.request_timeout;
+  const bool is_loaded = load_->Delays(object.log().group());
   const bool progresses =
-      object.requests.progress_at > now - timeout || load_->Delays(object.log().group());
+      object.requests.progress_at > now - timeout || is_loaded || WinsEntries(object, *core_);
   const auto late = [&](const OpPtr& op) {
     SOMETIMES_IF(progresses && op->deadline <= now, kDeadlineExtended);
     return (progresses ? queue_->LastDeadline(*op) : op->deadline) <= now || BUGGIFY(kEarlyTimeout);
   };
   const bool was_evaluating = object.IsEvaluating();
-  const char* const why_queued = WhyQueued(object, *core_);
+  const char* const why_queued = WhyQueued(object, *core_, is_loaded);
+  const char* const why_undecided = WhyUndecided(object, *core_, is_loaded);
   auto first_kept = object.requests.queued.begin();
   for (; first_kept != object.requests.queued.end() && late(*first_kept); ++first_kept) {
     SOMETIMES(kTimedOutInQueue);
@@ -113,7 +124,7 @@ void Deadlines::Expire(Object& object) {
       if (!late(op)) continue;
       SOMETIMES(kTimedOutReading);
       DECISION(object.name, "times out {}, which waits for a read quorum", op->request);
-      queue_->Refuse(std::move(op), Outcome::kRefused, "timed out: no quorum answered");
+      queue_->Refuse(std::move(op), Outcome::kRefused, std::string("timed out: ") + why_undecided);
     }
     std::erase(ops, nullptr);
     if (ops.empty() && !settles) object.protocol.AbandonRead();
@@ -128,7 +139,7 @@ void Deadlines::Expire(Object& object) {
              object.requests.batch->entry, outcome);
     // A request that was proposed only recently has spent its time in the queue.
     const bool is_recent = op->proposed_at > now - timeout / 2;
-    const std::string why = is_recent ? why_queued : WhyUndecided(object, *core_);
+    const std::string why = is_recent ? why_queued : why_undecided;
     queue_->Answer(*op, Result{outcome, {}, EntryId(), "timed out: " + why});
   }
   if (object.requests.batch->ops.front()->done == nullptr)
