@@ -40,7 +40,8 @@ bool TakeLongToApply(const std::vector<ValuePtr>& values) {
     cost = cost + kElementWriteCost * static_cast<int64_t>(CountOps(value->effects)) +
            kByteCost * std::ssize(value->effects);
   }
-  return cost > UnslicedCostMax();
+  // The limit is higher than for a request, because a staged batch makes an LSM-tree flush early.
+  return cost > UnslicedCostMax() * 3;
 }
 
 }  // namespace
