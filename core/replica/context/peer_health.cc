@@ -227,7 +227,13 @@ Duration PeerHealth::QueueDelay(const Group& group) const {
 void PeerHealth::Probe(const Group& group) {
   if (send_probe == nullptr) return;
   for (const NodeId node : group.Nodes()) {
-    if (groups_->IsNeighbour(node) && IsProbeDue(node)) send_probe(node);
+    if (!groups_->IsNeighbour(node) || !IsProbeDue(node)) continue;
+    BeginProbe(node);
+    // The probe follows the caller's resend, because a large value is resent only while the send
+    // queue is empty.
+    core_->seam.executor->Post(core_->Guarded([this, node] {
+      if (groups_->IsNeighbour(node)) send_probe(node);
+    }));
   }
 }
 

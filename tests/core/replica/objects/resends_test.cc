@@ -53,6 +53,19 @@ TEST(Resends, ArePromptAgainWhenTheDelayHasEnded) {
   EXPECT_EQ(replica.core.stats.resends, 1u);
 }
 
+TEST(Resends, DoNotQueueBehindTheirProbe) {
+  ProbingReplica replica;
+  replica.RunWithRoundTrip(Milliseconds(1500), Milliseconds(1));
+  replica.ProposeForObjects(1);
+  replica.Sync();
+  replica.network.TakeAll();
+  replica.Run(replica.core.options.resend_after);
+  const auto sent = replica.network.TakeAll();
+  ASSERT_EQ(sent.size(), 4u);
+  EXPECT_TRUE(std::holds_alternative<PaxosMessage>(sent[1].message->body));
+  EXPECT_TRUE(std::holds_alternative<Heartbeat>(sent[2].message->body));
+}
+
 TEST(Resends, AreNotDelayedByOneStall) {
   LoneReplica replica;
   PeerHealth& health = replica.members.health;
