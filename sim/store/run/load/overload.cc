@@ -1,6 +1,7 @@
 // The part of the load phase in which open-loop clients ask for more than the capacity.
 #include <algorithm>
 #include <string>
+#include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "sim/store/run/load/load_clients.h"
@@ -39,7 +40,23 @@ class Overload {
       for (uint32_t i = 0; i < each; ++i) KeepSending(node, began + kMeasuredFor);
     }
     clients_.Drain();
+    FinishQueuedWork();
     return RateSince(began, clients_.served() - before);
+  }
+
+  // Runs until each thread has been idle once. A part of a write's work follows its answer.
+  void FinishQueuedWork() {
+    const Instant limit = world_.now() + kMeasuredFor;
+    std::vector<const Host*> busy;
+    for (const NodeId node : world_.nodes()) {
+      for (const Host* host : world_.hosts(node)) busy.push_back(host);
+    }
+    while (!busy.empty() && world_.now() < limit) {
+      world_.RunFor(Milliseconds(1));
+      std::erase_if(busy, [this](const Host* host) {
+        return world_.queue().busy_until(host->actor()) < world_.now();
+      });
+    }
   }
 
   // Sends one request after the other, until `end` or until one is refused.
