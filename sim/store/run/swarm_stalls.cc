@@ -177,6 +177,14 @@ void DrawContendedRun(RandomStream& random, Scenario* scenario) {
   const uint64_t kind = random.Below(4);
   if (kind == 0) AddLastingFault(random, scenario);
   if (kind >= 2) AddRecurringFaults(random, scenario);
+  const uint64_t writes = random.Below(3);
+  // Before data format 15, replicas take turns by claims instead of delegating their writes.
+  if (writes == 0 && world.nodes <= 5 && world.initial_members == 0) world.old_data_format = 14;
+  // Delegated writes without ids are merged.
+  if (writes == 1) {
+    workload.nameless = {2, 3};
+    workload.use.pipelines = {1, 8};
+  }
 }
 
 }  // namespace paxosstore::sim
