@@ -177,7 +177,10 @@ std::optional<ScoredMembers> Combine(Keyspace& keys, Combination operation,
 Reply TellCombined(const ScoredMembers& members, bool scores) {
   std::vector<std::pair<Score, std::string_view>> order;
   for (const auto& [member, score] : members) order.emplace_back(score, member);
-  std::sort(order.begin(), order.end());
+  std::ranges::sort(order, [](const auto& a, const auto& b) {
+    SpendOnCopy(0);  // A long sort can pause here.
+    return a < b;
+  });
   std::vector<Reply> items;
   for (const auto& [score, member] : order) {
     items.push_back(Reply::Bulk(std::string(member)));
