@@ -110,6 +110,11 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
   workload.of_ten[static_cast<size_t>(model::KeyType::kHash)] = 10;
   workload.sizes = {.elements = 96, .keys_per_tag = 4, .time_to_live = Milliseconds(200)};
   workload.use.pipelines = workload.use.transactions = {1, 4};
+  if (random.Below(2) == 0) {
+    // Writes run in slices too, and other replicas choose entries between the slices.
+    scenario->thresholds["UnslicedCost"] = scenario->thresholds["SliceCost"] = 4'000;
+    workload.think = Milliseconds(4);
+  }
   if (random.Below(3) != 0) return;
   // The copy of a forwarded read arrives while the replica is still evaluating the original.
   SetShape(scenario, 6);
