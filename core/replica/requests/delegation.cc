@@ -97,7 +97,7 @@ bool Delegation::OnChosen(Object& object) {
 
 // Keeps delegating for several more rounds, each of which is expected to last for `took`.
 void Delegation::Prolong(Contention::Delegating& state, Duration took) const {
-  state.round_time = took;
+  state.round_time = std::max(took, state.round_time / 2);
   state.until = core_->Now() +
                 std::min(core_->options.resend_after + took * 8, core_->options.request_timeout);
 }
@@ -115,6 +115,13 @@ void Delegation::RefuseDelegated(Object& object) {
 void Delegation::Start(Object& object) {
   CHECK(!IsOpen(object));
   RefuseDelegated(object);
+  if (!evaluator_->Decode(object)) return;
+  // Repeated and expired requests need no owner.
+  auto& queued = object.requests.queued;
+  for (OpPtr& op : queued) {
+    if (op->writes) evaluator_->AnswerRepeated(object, op);
+  }
+  queued.erase(std::remove(queued.begin(), queued.end(), nullptr), queued.end());
   const Contention::Delegating& state = *DelegatingOf(object);
   const EntryId known = std::max(object.log().chosen(), state.served);
   const std::vector<Op*> ops = requests_.Select(object, known);
@@ -167,6 +174,7 @@ void Delegation::OnResult(const std::string& name, uint64_t key, Result result) 
   } else if (result.outcome == Outcome::kOk) {
     round.progress_at = core_->Now();
     round.versions.insert(result.version);
+    round.resend_at = std::max(round.resend_at, round.progress_at + round.timeout);
     queue_->Finish(std::move(*op), std::move(result));
     queued.erase(op);
   } else {
@@ -192,6 +200,7 @@ void Delegation::AnswerFromWindow(Object& object, Round& round) {
     if (slot == nullptr || slot->sequence != op->request.id.sequence) continue;
     core_->seam.owner_link->Abandon(round.calls.extract(op->call).mapped().number);
     round.versions.insert(slot->entry);
+    round.resend_at = std::max(round.resend_at, core_->Now() + round.timeout);
     CHECK(evaluator_->AnswerRepeated(object, op));
   }
   queued.erase(std::remove(queued.begin(), queued.end(), nullptr), queued.end());
