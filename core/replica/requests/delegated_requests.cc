@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
@@ -139,8 +140,7 @@ void DelegatedRequests::AssignIds(const Object& object, const std::vector<Op*>& 
   uint64_t client = first_client_;
   for (Op* op : ops) {
     RequestId& id = op->request.id;
-    // From now on the request may have several attempts.
-    if (std::exchange(id.first, false)) id.since = known;
+    CHECK(!id.first);  // The request may have several attempts from now on.
     if (!LacksId(*op)) continue;
     while (in_use.contains(ClientId(client))) ++client;
     id = {ClientId(client++), ++last_sequence_, known};

@@ -116,7 +116,7 @@ void Delegation::Start(Object& object) {
   CHECK(!IsOpen(object));
   RefuseDelegated(object);
   if (!evaluator_->Decode(object)) return;
-  // Repeated and expired requests need no owner.
+  // Repeated and expired requests need no owner. This also clears RequestId::first.
   auto& queued = object.requests.queued;
   for (OpPtr& op : queued) {
     if (op->writes) evaluator_->AnswerRepeated(object, op);
