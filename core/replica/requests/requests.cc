@@ -131,7 +131,16 @@ bool Requests::IsReading(NodeId from, const ForwardQuery& query) {
     core_->seam.network->Send(
         from, std::make_shared<const Message>(ForwardReply{query.round, {}, /*at_work=*/true}));
   }
-  return state != LongReads::State::kUnknown;
+  if (state != LongReads::State::kUnknown) return true;
+  // A node that was told to keep waiting for a read polls by repeating it. The copy must not be
+  // queued behind the original.
+  if (query.round % kAttemptsMax == 0 || MayWrite(query.request)) return false;
+  const Object* const object = objects_->Peek(query.request.object);
+  return object != nullptr &&
+         object->requests.progress_at > core_->Now() - core_->options.request_timeout &&
+         AnyUnanswered(*object, [&](const Request& earlier) {
+           return earlier.forwarder == from && earlier.forward_id == query.request.forward_id;
+         });
 }
 
 void Requests::Submit(Request&& request, ResultFn&& done) {
