@@ -480,9 +480,16 @@ void Forwarder::AwaitLateAnswer(uint64_t number, const std::string& reason) {
            "asks no further replica for number {}, and waits for a late answer", number);
   context_.executor->Cancel(forwarded.timer);
   forwarded.asked = NodeId();
+  const Instant now = context_.clock->Now();
+  const auto has_queue = [&](NodeId node) {
+    return retries_.HasQueue(node, forwarded, forwarded_.size(), now);
+  };
+  // Under overload, the earlier attempt most likely still waits in a queue.
+  const Duration wait = std::ranges::any_of(forwarded.order, has_queue)
+                            ? request_timeout_
+                            : std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4);
   forwarded.timer =
-      context_.executor->After(std::clamp(kLastWait, request_timeout_ / 12, request_timeout_ / 4),
-                               [this, number, reason] { End(number, Unknown(reason)); });
+      context_.executor->After(wait, [this, number, reason] { End(number, Unknown(reason)); });
 }
 
 void Forwarder::End(uint64_t number, Result result) {

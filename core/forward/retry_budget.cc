@@ -48,17 +48,19 @@ void RetryBudget::OnEnd(const ForwardedRequest& forwarded) {
   if (!repeated_.empty()) repeated_.erase(forwarded.query.request.forward_id);
 }
 
-// Returns the time for a request at the fastest replica of the object that has lately served one,
-// or zero if none has.
+// Returns the time for a request at the fastest replica of the object that has lately served one.
+// If none has, returns their shortest time without queues, which reflects the distance, or zero.
 Duration RetryBudget::FastestTime(const ForwardedRequest& forwarded, Instant now) const {
-  std::optional<Duration> fastest;
+  std::optional<Duration> fastest, nearest;
   for (const NodeId node : forwarded.order) {
     const Record& record = RecordOf(node, forwarded);
     const RoundTripFilter& time = record.request_time;
-    if (time.samples() < 2 || now - *record.served_at > request_timeout_) continue;
+    if (time.samples() < 2) continue;
+    nearest = std::min(time.base(), nearest.value_or(time.base()));
+    if (now - *record.served_at > request_timeout_) continue;
     fastest = std::min(time.estimate(), fastest.value_or(time.estimate()));
   }
-  return fastest.value_or(Duration());
+  return fastest.value_or(nearest.value_or(Duration()));
 }
 
 bool RetryBudget::HasQueue(NodeId replica, const ForwardedRequest& forwarded, size_t open,

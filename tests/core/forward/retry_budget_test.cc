@@ -38,6 +38,8 @@ TEST_F(RetryBudgetTest, ARequestWaitsForASlowReplicaUnlessAnotherIsFaster) {
   Serve(kAsked, 2, Milliseconds(400));
   EXPECT_FALSE(RetriesAfter(Milliseconds(700)));
   EXPECT_TRUE(RetriesAfter(Milliseconds(800)));
+  now_ = now_ + Seconds(60);
+  EXPECT_FALSE(RetriesAfter(Milliseconds(700))) << "the distance is remembered";
   Serve(kOther, 2, Milliseconds(1));
   EXPECT_TRUE(RetriesAfter(Milliseconds(200)));
 }
