@@ -1,6 +1,7 @@
 #include "storage/lsm/batch_writer.h"
 
 #include <algorithm>
+#include <forward_list>
 #include <memory>
 #include <optional>
 #include <string>
@@ -30,7 +31,9 @@ ContentId ContentIdOf(const DirectoryEntry* state) {
 
 // Ranges happen first, then the points.
 struct BatchWriter::Effects {
-  absl::btree_map<std::string, std::optional<std::string_view>, std::less<>> points;
+  // The names point into the batch, or into `found` if they were read from a deleted range.
+  absl::btree_map<std::string_view, std::optional<std::string_view>> points;
+  std::forward_list<std::string> found;
   std::vector<std::pair<std::string_view, std::string_view>> ranges;
 };
 
@@ -78,7 +81,7 @@ void BatchWriter::Stage(std::string_view object, EntryId entry, ElementBatch& ba
   for (const auto& [name, value] : std::exchange(staged->effects.points, {})) {
     if (bare && !value.has_value()) continue;
     const RecordView record{BatchSeq(), entry, !value.has_value(), value.value_or("")};
-    staged->memtable->Add(Family::kElements, prefix + name, record);
+    staged->memtable->Add(Family::kElements, std::string(prefix).append(name), record);
     staged->applied_bytes += name.size() + record.value.size();
     Spend(kElementWriteCost);
     Spend(kByteCost, name.size() + record.value.size());
@@ -221,7 +224,8 @@ void BatchWriter::DeleteRange(std::string_view object, const ElementOp& op, Effe
     effects.ranges.emplace_back(op.name, op.value);
     return;
   }
-  for (std::string& name : names) effects.points.insert_or_assign(std::move(name), std::nullopt);
+  for (std::string& name : names)
+    effects.points.insert_or_assign(effects.found.emplace_front(std::move(name)), std::nullopt);
 }
 
 void BatchWriter::Write(std::string_view object, EntryId entry, const Effects& effects, bool bare) {
