@@ -46,7 +46,11 @@ bool RemoveIfAlone(Collection& items, const std::string& place) {
 
 }  // namespace
 
-std::string ScatteredName(std::string_view name) { return ToBigEndian(PlaceOf(name)).append(name); }
+std::string ScatteredName(std::string_view name) {
+  std::string stored = ToBigEndian(PlaceOf(name));
+  stored += name;
+  return stored;
+}
 
 std::string_view FromScattered(std::string_view stored) {
   return stored.substr(std::min(kPlaceBytes, stored.size()));
