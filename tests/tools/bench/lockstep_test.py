@@ -75,7 +75,7 @@ class GrowthTest(unittest.TestCase):
         for case, varied, large, expected in [
                 (constant, "value", (25, 25, 10), []),
                 (constant, "value", (40, 10, 10), ["instructions"]),
-                (constant, "value", (10, 40, 10), ["written_bytes"]),
+                (constant, "value", (10, 400, 10), ["written_bytes"]),
                 (constant, "value", (1000, 1000, 1000), []),
                 (linear, "value", (2500, 10, 10), []),
                 (linear, "value", (10_000, 10, 1000), ["instructions"]),

@@ -17,6 +17,7 @@ SCALE = 100
 LOGARITHM = 3  # log(4000) / log(40) is 2.25, but an index grows by whole levels.
 DATABASES = (1, 0)  # All keys of database 1 share one object. In database 0, each key is an object.
 RUNS = 5
+IDLE_BYTES = 100  # A node writes about this much during a read, mostly to the driver.
 # Nothing is flushed or evicted. Otherwise the small data would be in memory and the large data in files, which looks like growth.
 SETTINGS = """threads: 1 store { segment_size: "64MiB" } engines { lsm { memtable_size: "1GiB" } }
 consensus { resident_max: "2GiB" backlog_max: "4GiB" anti_entropy_every: "60m" }"""
@@ -43,7 +44,7 @@ def excesses(case, database, varied, small, large):
     """Returns the figures of `large` that are too high. The sizes `varied` are SCALE times those of `small`."""
     grows_with = case.grows_with.replace("tag", "keys" if database != 0 else "1").split(",")
     allowed = LOGARITHM * max(SCALE if set(grows_with) & set(varied) else 1, large.traffic / small.traffic)
-    # The node also writes a few bytes to the driver, so no figure is zero.
+    small = small._replace(written_bytes=max(small.written_bytes, IDLE_BYTES))
     return [figure for figure in ("instructions", "written_bytes") if getattr(large, figure) > allowed * getattr(small, figure)]
 
 
