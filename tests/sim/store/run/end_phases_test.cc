@@ -104,13 +104,13 @@ TEST(HotKey, NeedsAtMostOnePrepareForAHundredWrites) {
 
 TEST_F(LoadPhase, FindsAWriteThatHoldsTheThread) {
   scenario_.load = {.expensive = LoadSpec::Expensive::kScript};
-  ActivatePlantedBug(PlantedBug::kWritesHoldThread);
+  ActivatePlantedBug(FindPlantedBug("WritesHoldThread")->bug);
   EXPECT_EQ(FirstFailure(1), kShortWaitsName);
 }
 
 TEST_F(LoadPhase, FindsACollapseByResends) {
   scenario_.load = {.burst = LoadSpec::Burst::kHashes, .slowness = 160, .in_flight = 128};
-  ActivatePlantedBug(PlantedBug::kResendsIgnoreLoad);
+  ActivatePlantedBug(FindPlantedBug("ResendsIgnoreLoad")->bug);
   const std::string oracle = FirstFailure();
   EXPECT_TRUE(oracle == kNoStarvationName || oracle == kOverloadName || oracle == kRecoveryName)
       << oracle;
