@@ -7,16 +7,11 @@
 #include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/slices.h"
 #include "core/base/sometimes.h"
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
-namespace {
-
-// A task starts no further row after this much work, so that other events need not wait long.
-constexpr Duration kStartingCostMax = Milliseconds(5);
-
-}  // namespace
 
 RowRequests::RowRequests(ShardCore* core, Members* members, Objects* objects, Requests* requests,
                          ReadAnswers* answers)
@@ -85,10 +80,12 @@ void RowRequests::StartScheduled() {
   evaluator_.ReadClock(members_->wall_clock);
   const CostMeter meter;
   size_t next = 0;
-  while (next < scheduled_.size() && !core_->failed && meter.spent() < kStartingCostMax) {
+  while (next < scheduled_.size() && !core_->failed) {
     ActiveRow& active = *scheduled_[next++];
     if (active.stage == Stage::kScheduled && !Start(active)) Promote(active);
     sent_.SendFull();
+    // A row costs little, so the meter is not read after each one.
+    if (next % 4 == 0 && FillsTask(meter.spent())) break;
   }
   scheduled_.erase(scheduled_.begin(), scheduled_.begin() + static_cast<ptrdiff_t>(next));
   posted_at_.reset();
