@@ -3,6 +3,12 @@
 namespace paxosstore {
 namespace {
 
+// For a short item, this is cheaper than an Encoder, which resizes the string twice.
+inline void PushVarint(uint64_t number, std::string& out) {
+  for (; number >= 0x80; number >>= 7) out.push_back(static_cast<char>(number | 0x80));
+  out.push_back(static_cast<char>(number));
+}
+
 bool HasValidBallots(const Bundle& bundle) {
   const Ballot earlier = bundle.earlier_vote;
   if (!bundle.ballot.IsOrdinary()) return !bundle.prepares && earlier.IsNone();
@@ -11,10 +17,10 @@ bool HasValidBallots(const Bundle& bundle) {
 
 }  // namespace
 
-void AppendReadItem(std::string_view object, EntryId chosen, std::string& items) {
-  Encoder out(&items, object.size() + 2 * kVarintBytesMax);
-  out.Bytes(object);
-  out.Varint(chosen.value());
+[[gnu::flatten]] void AppendReadItem(std::string_view object, EntryId chosen, std::string& items) {
+  PushVarint(object.size(), items);
+  items += object;
+  PushVarint(chosen.value(), items);
 }
 
 void AppendPrepareItem(std::string_view object, EntryId chosen, Ballot chosen_at,

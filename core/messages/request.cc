@@ -40,6 +40,15 @@ void MoveAndRecycle(Request& from, Request& to) {
   to.delegated = delegated;
 }
 
+namespace {
+
+// Assigning an empty request would keep the capacity of the object's name.
+[[gnu::noinline]] void ReleaseAllBuffers(Request& request) {
+  const Request released = std::move(request);
+}
+
+}  // namespace
+
 void ReleaseLargeBuffers(Request& request) {
   constexpr size_t kKeptBytesMax = 1 << 10;
   size_t bytes = request.object.capacity();
@@ -49,8 +58,7 @@ void ReleaseLargeBuffers(Request& request) {
   }
   if (bytes <= kKeptBytesMax && request.commands.capacity() <= 1 && request.unchanged.empty())
     return;
-  // Assigning an empty request would keep the capacity of the object's name.
-  const Request released = std::move(request);
+  ReleaseAllBuffers(request);
 }
 
 std::string_view ToString(Outcome outcome) {

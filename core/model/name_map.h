@@ -5,10 +5,9 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
 #include <string_view>
+#include <vector>
 
-#include "absl/container/flat_hash_map.h"
 #include "absl/strings/ascii.h"
 #include "core/base/check.h"
 
@@ -17,45 +16,35 @@ namespace paxosstore::model {
 template <typename T>
 class NameMap {
  public:
-  // Adds `row` under its `name`. REQUIRES: `row` outlives the map.
+  // Adds `row` under its `name`. REQUIRES: `row` outlives the map, and its name is in lower case.
   void Add(const T& row) {
-    by_name_.emplace(row.name, &row);
-    CHECK(!row.name.empty() && row.name.size() < initials_.size());
-    initials_[row.name.size()] |= InitialBit(row.name);
+    CHECK(!row.name.empty() && std::ranges::equal(row.name, row.name, {}, Lower));
+    buckets_[BucketOf(row.name)].push_back(&row);
   }
   // Returns null if there is no such name. A client may send a name of any length, so a long one is
   // not read.
   const T* Find(std::string_view name) const {
-    if (name.empty() || name.size() >= initials_.size() ||
-        (initials_[name.size()] & InitialBit(name)) == 0)
-      return nullptr;
-    const auto found = by_name_.find(name);
-    return found == by_name_.end() ? nullptr : found->second;
+    if (name.empty()) return nullptr;
+    for (const T* row : buckets_[BucketOf(name)]) {
+      if (row->name.size() != name.size()) continue;
+      size_t same = 0;
+      while (same < name.size() && Lower(name[same]) == row->name[same]) ++same;
+      if (same == name.size()) return row;
+    }
+    return nullptr;
   }
 
  private:
-  // The low five bits of a letter are the same in upper and lower case.
-  static uint32_t InitialBit(std::string_view name) { return uint32_t{1} << (name.front() & 31); }
   static char Lower(char c) { return absl::ascii_tolower(static_cast<unsigned char>(c)); }
 
-  // The hash is FNV-1a. Clients cannot add names, so it need not resist attacks.
-  struct Hash {
-    size_t operator()(std::string_view name) const {
-      uint64_t hash = 0xcbf29ce484222325;
-      for (const char c : name) hash = (hash ^ static_cast<uint8_t>(Lower(c))) * 0x100000001b3;
-      return hash;
-    }
-  };
-  struct Equal {
-    bool operator()(std::string_view a, std::string_view b) const {
-      return std::ranges::equal(a, b, [](char x, char y) { return Lower(x) == Lower(y); });
-    }
-  };
+  // The hash uses the length, and the low five bits of the first and the last letter, which are the
+  // same in upper and lower case. Clients cannot add names, so it need not resist attacks.
+  size_t BucketOf(std::string_view name) const {
+    const auto letters = static_cast<size_t>((name.front() & 31) * 32 + (name.back() & 31));
+    return (letters + name.size() * 97) % buckets_.size();
+  }
 
-  absl::flat_hash_map<std::string_view, const T*, Hash, Equal> by_name_;
-  // For each length, the first letters of the names. Most failing lookups end here, which matters
-  // because every data command is first looked up among the server commands.
-  std::array<uint32_t, 64> initials_ = {};
+  std::array<std::vector<const T*>, 1024> buckets_;
 };
 
 }  // namespace paxosstore::model

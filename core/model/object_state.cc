@@ -266,7 +266,7 @@ KeyEntry& KeyEntries::Add(std::string_view key) {
 void KeyEntries::ClearForReuse() {
   if (empty()) return;
   spare_.node = extract(begin());
-  clear();
+  if (!empty()) clear();
   auto& [value, expires_at_ms, type, layout, chunked_bytes, collection, elements, version] =
       spare_.node.mapped();
   value.clear();
@@ -370,7 +370,11 @@ uint32_t DataFormatOf(std::string_view bytes) {
   if (format != kStringsOnly) state->last_collection = in.Varint();
   const bool sound = format == kKeysAreElements ? DecodeStoredKeys(in, state->stored)
                                                 : DecodeKeys(in, state->keys);
-  if (!sound || !in.Finished() || !IdsAreSound(*state)) return false;
+  if (!sound || !in.Finished()) return false;
+  // For the usual object, which is one string, the checks below come down to this one.
+  if (format == kStringsOnly && state->keys.size() == 1)
+    return IsWholeString(state->keys.begin()->second);
+  if (!IdsAreSound(*state)) return false;
   // Equal states must have equal bytes, because their digests are compared. So only the format that
   // Encode would choose is valid, and the empty state has to be the empty string.
   return FormatOf(*state) == format && !IsEmpty(*state);
