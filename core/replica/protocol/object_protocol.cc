@@ -331,6 +331,7 @@ void ObjectProtocol::AskAgain(bool awaited, ProtocolStep& step) {
     return recovery_.reset();
   }
   if (resends_ < kResendDoublingsMax) ++resends_;
+  if (PLANTED_BUG(kRecoveryNeedsAPause)) recovery_->reports.fill({});
   AskWitnesses(step);
 }
 
