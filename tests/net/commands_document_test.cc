@@ -28,7 +28,7 @@ what this page says about a tag applies to it.
 These differences from Redis concern several commands:
 
 - **Pipelines** keep their order within each object. Commands on different objects run side by side, so other clients may
-  see the later one first. For all clients that send before they read, a node holds up to 256 MiB of commands.
+  see the later one first. For all clients that send before they read, a node buffers up to `resp.memory_max`.
 - **After a failed `SELECT`,** the connection refuses commands on keys until a `SELECT` succeeds, or until `RESET`.
 - **A subscriber is disconnected** when its node finds that messages from another node are missing, or loses its majority.
   Without a majority, `SUBSCRIBE`, `PSUBSCRIBE` and `SSUBSCRIBE` answer `CLUSTERDOWN` ([details](OPERATIONS.md#pubsub)).
@@ -42,8 +42,9 @@ These differences from Redis concern several commands:
 - **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work
   at every node and never expire. A scan ends, and returns each element that is there all the time exactly once. A number
   outside the command's range of cursors gets `ERR invalid cursor`.
-- **Each call of `HSCAN` reads the whole hash**, in pieces, and `SCAN` does the same with a `{tag}` of more than 1,000 keys.
-  To limit that work, their pages grow beyond `COUNT`: from some 3,000 elements on, up to a sixteenth of them or 32 MiB.
+- **Each call of `SCAN` reads all keys of a `{tag}`** that has more than 1,000. To limit that work, its pages grow beyond `COUNT`:
+  from some 3,000 keys on, up to a sixteenth of them or 32 MiB. `HSCAN` does the same with a hash of version 1.0,
+  [until it is converted](../storage/FORMAT.md#layouts-of-hashes-and-strings).
 - **Malformed commands** are rejected before their keys are looked at, and some with another text, mostly those on streams.
 - **Trimming a stream with `~`** removes only full blocks of 100 entries. Redis also removes the last block if none of it is to be kept.
 - Inside `MULTI`, `BLMOVE` and `BRPOPLPUSH` on an empty list give RESP2 clients a null array instead of a null string.
@@ -51,8 +52,8 @@ These differences from Redis concern several commands:
   `PUBLISH`, `SPUBLISH`, `COMMAND`, `CONFIG`, `SLOWLOG`, `WAIT`, `UNWATCH`, `READONLY`, `READWRITE`, and `SELECT` of the same database.
 - **Scripts** can call all commands on the keys of their object, and `PUBLISH`, `SPUBLISH`, `TIME`, `PING` and `ECHO`. A blocking
   command returns at once. `KEYS` and `SCAN` list only the script's object, so their pattern must begin with its `{tag}` or its
-  declared prefix, unless the object is a whole database. A call of `SCAN` or `HSCAN` in a script reads all names and returns up
-  to 4,096, or `COUNT` if that is more; its cursor is valid only in scripts. The libraries `cjson`, `cmsgpack`, `struct` and `bit`
+  declared prefix, unless the object is a whole database. A call of `SCAN` in a script reads all names and returns up
+  to 4,096, or `COUNT` if that is more; its cursor, like that of `HSCAN`, is valid only in scripts. The libraries `cjson`, `cmsgpack`, `struct` and `bit`
   are there. `load`, `redis.acl_check_cmd` and the debugger are not, and `redis.log` writes nothing. RESP3 clients get a script's
   booleans as integers, and its big numbers and verbatim strings as plain strings.
 - **The messages of a script or transaction** are sent by the client's node, once the entry is chosen. So `PUBLISH` in a script
