@@ -4,7 +4,6 @@
 #include <memory>
 #include <utility>
 
-#include "core/base/buggify.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/threshold.h"
@@ -209,8 +208,9 @@ OptionalReply HashScan(ServerCall& call) {
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 3, error);
   if (error.has_value()) return error;
   if (!call.core.backend->QuorumReachable(call.ObjectOf(call.argv[1]))) return ClusterDownError();
+  // A simulated run that tests growing pages scans as a node does during an upgrade.
   if (call.core.node.data_formats.now >= model::kDataFormatOfLayouts &&
-      !BUGGIFY(kHashScanInPieces)) {
+      !IS_LOWERED(kScanReadNames)) {
     Request request;
     request.object = call.ObjectOf(call.argv[1]);
     request.commands.push_back(model::FieldsPage(call.argv[1], *from, options.count));

@@ -66,6 +66,7 @@ std::string ReadString(ElementOverlay& elements, const KeyEntry& string, uint64_
                        uint64_t count) {
   if (offset >= LengthOf(string)) return {};
   if (string.layout == KeyLayout::kPlain) return string.value.substr(offset, count);
+  if (!elements.status().ok()) return {};
   count = std::min(count, LengthOf(string) - offset);
   std::string bytes;
   bytes.reserve(count);

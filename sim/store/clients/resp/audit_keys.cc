@@ -87,7 +87,7 @@ void CheckPagesOfHashScan(Auditor& audit) {
   const size_t wanted = std::max(count, IS_LOWERED(kScanReadNames) ? fields.size() / 16 : 1);
   const size_t bytes = THRESHOLD(kScanPageBytes, SIZE_MAX);
   audit.Require(calls >= fields.size() / std::min(wanted, bytes / 64) &&
-                    calls <= fields.size() / std::min(count, bytes / 128) + 1,
+                    calls <= fields.size() / std::min(wanted, bytes / 128) + 1,
                 StrCat("HSCAN of 48 fields with COUNT ", count, " not to take ", calls, " calls"));
 }
 
