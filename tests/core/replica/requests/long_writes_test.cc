@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_split.h"
 #include "core/base/cost.h"
+#include "core/base/threshold.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
 namespace paxosstore {
@@ -98,19 +99,29 @@ TEST(LongWrites, ManyShorterRequestsDoNotAddUpInOneEvent) {
   }
 }
 
-// Slices take no virtual time here, but the pauses between them add up to 8 ms.
-TEST(LongWrites, ProgressExtendsTheDeadline) {
+// Work takes no virtual time in these tests. So this fixture makes a slice as short as the pause
+// after it, and a script then lasts about as long as it costs.
+class TimedLongWrites : public testing::Test {
+ protected:
+  TimedLongWrites() { slice_cost_ns_ = 20'000; }
+  ~TimedLongWrites() override { slice_cost_ns_ = UINT64_MAX; }
+
+ private:
+  uint64_t& slice_cost_ns_ = internal_threshold::lowered<paxsim::HashOfName("kSliceCost")>;
+};
+
+TEST_F(TimedLongWrites, ProgressExtendsTheDeadline) {
   ServingReplica replica({.request_timeout = Milliseconds(5)});
-  replica.Ask(SlowScript(Milliseconds(400), "INCR"));
+  replica.Ask(SlowScript(Milliseconds(20), "INCR"));
   const std::string& behind = replica.Ask("GET k");
   AwaitAnswer(replica, behind);
   EXPECT_EQ(behind, "\"1\"");
 }
 
-TEST(LongWrites, TheExtensionIsBoundedAndTheTimeoutNamesItsReason) {
+TEST_F(TimedLongWrites, TheExtensionIsBoundedAndTheTimeoutNamesItsReason) {
   std::optional<Result> result;
   ServingReplica replica({.request_timeout = Microseconds(100)});
-  ForwardSlowIncr(replica, Milliseconds(400), &result);
+  ForwardSlowIncr(replica, Milliseconds(20), &result);
   replica.Run(Microseconds(990));
   EXPECT_FALSE(result.has_value());
   replica.Run(Microseconds(30));
@@ -120,10 +131,10 @@ TEST(LongWrites, TheExtensionIsBoundedAndTheTimeoutNamesItsReason) {
   EXPECT_EQ(replica.core.stats.entries_proposed, 0u);
 }
 
-TEST(LongWrites, TheForwardingNodeAndTheOtherReplicasAreToldToWait) {
+TEST_F(TimedLongWrites, TheForwardingNodeAndTheOtherReplicasAreToldToWait) {
   std::optional<Result> result;
   ServingReplica replica;
-  ForwardSlowIncr(replica, Milliseconds(400), &result);
+  ForwardSlowIncr(replica, Milliseconds(20), &result);
   replica.Run(Milliseconds(6));
   const auto reports = replica.network.Take<ForwardReply>();
   ASSERT_EQ(reports.size(), 1u);

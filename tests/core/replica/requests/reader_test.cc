@@ -245,7 +245,8 @@ TEST(Reader, ARepeatedLongReadSeesNoNewerVersionThanALaterRead) {
 }
 
 TEST(Reader, ALargeValueIsNotReadAsOftenAsItIsNamed) {
-  ServingReplica replica;
+  // With a lowered size limit, a large string is not split into chunks.
+  ServingReplica replica({.object_bytes_max = 8 << 20});
   replica.HearHealthyOthers();
   replica.AskAndExchange("SET {l}large " + std::string(1 << 20, 'x'));
   replica.AskAndExchange("SET {l}t v PX 10");
