@@ -25,6 +25,11 @@ class ScrubberTest : public testing::Test {
     replica_.Learn(name, 1, storage::MakeValue(1, value));
     replica_.Run(Milliseconds(100));
   }
+  // Each step also reads the newest segment, whichever objects are due.
+  void StartNewSegment() {
+    Make("filler", std::string(1 << 20, 'x'));
+    Make("first of the new segment");
+  }
   void LetRot(const std::string& value) {
     sim::DiskModel& disk = replica_.process.disk();
     for (const std::string& file : disk.DurableNames()) {
@@ -47,6 +52,7 @@ class ScrubberTest : public testing::Test {
 TEST_F(ScrubberTest, FindsWhatHasRotted) {
   for (const char* name : {"a", "b", "c", "d"}) Make(name);
   Make("z", "precious");
+  StartNewSegment();
   LetRot("precious");
   EXPECT_FALSE(StepFinds());
   EXPECT_FALSE(StepFinds());
@@ -69,6 +75,7 @@ TEST_F(ScrubberTest, ComesBackToOldObjectsWhileNewOnesComeFaster) {
 TEST_F(ScrubberTest, PausesAfterALargeValue) {
   Make("large", std::string(6 << 20, 'x'));
   Make("z", "precious");
+  StartNewSegment();
   LetRot("precious");
   EXPECT_FALSE(StepFinds());
   EXPECT_FALSE(StepFinds()) << "this step was to be left out";
