@@ -92,6 +92,8 @@ TEST_P(LyingLedgers, AreFoundAtTheNextSync) {
   clients.Begin();
   world.RunFor(Milliseconds(100));
   ASSERT_FALSE(world.judge().failed()) << world.judge().failure()->what;
+  // A message may contradict the changed ledger before the next sync does.
+  world.judge().ContinuePast({"one chosen value"});
   GetParam().tell(world, world.oracles().ledger().Of(options.objects[0]));
   world.RunFor(Milliseconds(100));
   ASSERT_TRUE(world.judge().failed());
