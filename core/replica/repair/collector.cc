@@ -55,8 +55,10 @@ bool HasSkipsUnderWay(const EntryStore& store, const Objects& objects, uint32_t 
     if (object == nullptr) return;
     const ValuePtr& pending = object->log().pending().actual().value;
     const bool serves_client = object->HasBatch() || object->protocol.reading();
-    found =
-        (pending != nullptr && pending->skips()) || (object->log().attempting() && !serves_client);
+    // A record cannot be removed while its chosen skip value is being written.
+    const bool awaits_disk = object->log().IsUnwritten() && object->writes_in_flight() > 0;
+    found = (pending != nullptr && pending->skips()) ||
+            ((object->log().attempting() || awaits_disk) && !serves_client);
   });
   return found;
 }
