@@ -96,11 +96,7 @@ std::vector<Message> AllKinds() {
   all.emplace_back(CompareQuery{});
   all.emplace_back(CompareReply{});
   all.emplace_back(Heartbeat{});
-  all.emplace_back(Heartbeat{.known = {},
-                             .shown = {},
-                             .repair = {true, 16},
-                             .probe = Instant{7},
-                             .answers_probe = Instant{8}});
+  all.emplace_back(Heartbeat{.known = {}, .shown = {}, .repair = {true, 16}});
   Request request;
   request.object = "k";
   request.commands.push_back(std::get<model::Command>(model::ParseCommand({"SET", "k", "v\n"})));
@@ -169,6 +165,14 @@ std::vector<Message> AllKinds() {
   all.emplace_back(RejoinQuery{.generation = Generation(3), .process = UINT64_MAX});
   all.emplace_back(
       RejoinReply{.known = {}, .own = {}, .refused = true, .process = 7, .known_upto = 8});
+  all.emplace_back(
+      Heartbeat{.known = {}, .shown = {}, .probe = Instant{7}, .answers_probe = Instant{8}});
+  const Ballot unanimous = UnanimousBallot(NodeId(2), ConfigurationId(3), Incarnation(4));
+  all.emplace_back(RowMessage{{{Bitmap::Kind::kPromised, 1, 5}},
+                              Bundle{9, {1, NodeId(2)}, SomeAccepts().items, true, unanimous}});
+  request.waiter = 0;
+  request.unchanged.clear();
+  all.emplace_back(ForwardQuery{2, request, {}, {}, {{UINT64_MAX, 3}}});
   return all;
 }
 

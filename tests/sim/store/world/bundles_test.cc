@@ -28,7 +28,7 @@ double MessagesPerSet(Cluster& cluster, NodeId node) {
 TEST(Bundles, CarryPreparesBesideADeadReplica) {
   Cluster cluster;
   cluster.Crash(n3);
-  cluster.RunFor(Seconds(2));
+  cluster.RunFor(Seconds(10));
   for (const NodeId node : {n1, n2}) EXPECT_LE(MessagesPerSet(cluster, node), 0.5);
   EXPECT_GT(cluster.stats().prepares, kPipelinedKeys);
   EXPECT_GT(cluster.stats().fast_proposals, 0u) << "node 1 owns some first entries";
@@ -37,6 +37,7 @@ TEST(Bundles, CarryPreparesBesideADeadReplica) {
 
 TEST(Bundles, CarryThePreparesOfFiveReplicas) {
   Cluster cluster(5);
+  cluster.RunFor(Seconds(1));  // Nodes that have just started exchange many heartbeats.
   for (const NodeId node : {n1, n2, n3}) EXPECT_LE(MessagesPerSet(cluster, node), 0.5);
   EXPECT_EQ(cluster.stats().promoted_items, 0u);
 }
