@@ -234,8 +234,8 @@ void Delegation::OnTimer(const std::string& name) {
   if (object->IsClaimed() || object->IsApplying() ||
       std::ranges::any_of(round.calls, is_fetching)) {
     round.progress_at = now;
-    round.resend_at = std::max(round.resend_at, now + kOwnerTimeoutLeast);
     round.timeout = std::max(round.timeout, kOwnerTimeoutLeast);
+    round.resend_at = std::max(round.resend_at, now + round.timeout);
   }
   const Duration writing = TimeToWrite(object->log().PendingBytes());
   const Instant silent_at = round.progress_at + round.timeout + writing;
