@@ -9,7 +9,8 @@
 namespace paxosstore::sim {
 namespace {
 
-constexpr uint64_t kPipelinedKeys = 128;
+// With this many writes, heartbeats and anti-entropy add little to the count of messages.
+constexpr uint64_t kPipelinedKeys = 512;
 
 // Sets many keys at once at `node`, and returns the number of messages for each write.
 double MessagesPerSet(Cluster& cluster, NodeId node) {
