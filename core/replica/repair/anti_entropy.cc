@@ -244,6 +244,8 @@ bool AntiEntropy::MarkOrNote(const std::string& name) {
     objects_->rows.Mark(row);
     return true;
   }
+  // A promise alone leaves nothing to mark or to settle, and its row may expect a bundled value.
+  if (row.stored.accepted.IsNone()) return true;
   Object* object = objects_->Get(name);
   if (object == nullptr) return false;
   if (!object->Idle()) return true;
