@@ -131,8 +131,11 @@ TEST(Inventory, DoesNotAskForAWholePageAtOnce) {
   size_t turns = 0;
   for (; asked.size() < kNamed && turns < 5; ++turns) {
     const size_t before = asked.size();
-    for (const auto& [to, question] : replica.network.Take<ReadQuery>()) {
-      asked.insert(question.object);
+    for (const auto& sent : replica.network.TakeAll()) {
+      if (const auto* one = std::get_if<ReadQuery>(&sent.message->body)) asked.insert(one->object);
+      if (const auto* bundle = std::get_if<ReadBundle>(&sent.message->body)) {
+        for (const ReadQuery& one : bundle->queries) asked.insert(one.object);
+      }
     }
     EXPECT_LE(asked.size() - before, 64u) << "clients of the others wait behind the questions";
     replica.Run(Milliseconds(64));
