@@ -126,6 +126,14 @@ void AntiEntropy::Read(VersionDigest digest, size_t left) {
   digest.upto = page.upto;
   UseMemory(page.items);
   std::ranges::move(page.items, std::back_inserter(digest.items));
+  // A slowdown may have begun while the step was being read. The rest is left to the next step.
+  const size_t usual = core_->options.anti_entropy_objects;
+  if (digest.items.size() > usual && digest.items.size() > ObjectsOfHurriedStep(*core_)) {
+    round_.expected += static_cast<int64_t>(digest.items.size() - usual);
+    digest.items.resize(usual);
+    digest.upto = digest.items.back().object;
+    return SendDigest(std::move(digest), /*last=*/false);
+  }
   if (page.last || left == 0) return SendDigest(std::move(digest), page.last);
   GoOn(begun, [this, left, rest = std::move(digest)]() mutable { Read(std::move(rest), left); });
 }
