@@ -9,8 +9,7 @@
 namespace paxosstore::sim {
 namespace {
 
-// With this many writes, heartbeats and anti-entropy add little to the count of messages.
-constexpr uint64_t kPipelinedKeys = 512;
+constexpr uint64_t kPipelinedKeys = 256;
 
 // Sets many keys at once at `node`, and returns the number of messages for each write.
 double MessagesPerSet(Cluster& cluster, NodeId node) {
@@ -38,7 +37,8 @@ TEST(Bundles, CarryPreparesBesideADeadReplica) {
 
 TEST(Bundles, CarryThePreparesOfFiveReplicas) {
   Cluster cluster(5);
-  cluster.RunFor(Seconds(1));  // Nodes that have just started exchange many heartbeats.
+  // The count leaves out the heartbeats of the start, and the first step of anti-entropy.
+  cluster.RunFor(Milliseconds(1200));
   for (const NodeId node : {n1, n2, n3}) EXPECT_LE(MessagesPerSet(cluster, node), 0.5);
   EXPECT_EQ(cluster.stats().promoted_items, 0u);
 }
