@@ -323,8 +323,11 @@ void Forwarder::OnTimer(uint64_t number) {
     // A replica that was never measured only seems too far away for a probe. Without one, a request
     // would try it again every second.
     const bool is_measured = detector_.RoundTrip(forwarded.asked, Instant{INT64_MIN}).has_value();
-    SendProbe(detector_, *context_.network, forwarded.asked, forwarded.query.request.object,
-              is_measured ? usual : Duration(), now);
+    const std::string& object = forwarded.query.request.object;
+    if (context_.route->members.Holds(forwarded.asked, object)) {
+      SendProbe(detector_, *context_.network, forwarded.asked, object,
+                is_measured ? usual : Duration(), now);
+    }
   }
   forwarded.maybe_done = true;
   GiveUpAttempt(number);
