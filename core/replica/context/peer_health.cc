@@ -295,8 +295,13 @@ void PeerHealth::OnProbeAnswered(NodeId from, Instant sent_at) {
   if (sent_at <= probes.last_answered || sent_at < probes.first || sent_at > probes.last) return;
   probes.last_answered = sent_at;
   probes.first_unanswered = probes.last;
+  const Duration before = detector.round_trips(from).newest();
   detector.OnRoundTrip(from, sent_at, core_->Now());
   const RoundTripFilter& trips = detector.round_trips(from);
+  // A peer whose long queue is shrinking gets a new trial, however often its votes were late.
+  if (before > core_->options.resend_after * 4 && HasQueued(before, trips, core_->options) &&
+      trips.newest() < before * 3 / 4)
+    detector.OnServed(from, FailureDetector::Service::kWrites, core_->Now());
   if (HasQueued(trips.estimate(), trips, core_->options))
     queued_until_ = core_->Now() + core_->options.request_timeout;
 }
