@@ -67,6 +67,7 @@ std::string DefaultOf(const std::string& part, const std::string& field) {
   if (part == "phases.repair") {
     text = "repair: true phases { idle: true repair { damage: 'log_rot' } }";
   }
+  if (part == "phases.load") text = "phases { load { burst: 'strings' } }";
   absl::StatusOr<sim::Scenario> scenario = ParseScenario(text, part);
   EXPECT_TRUE(scenario.ok()) << scenario.status().message();
   Scenario message;
