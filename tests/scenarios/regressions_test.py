@@ -41,7 +41,6 @@ STOCK_CASES = [
     ("FullDiskEndsLog", "full_disk", 2),
     ("GroupSkipsEntries", "consumer_groups", 1),
     ("LargeSentOnce", "large_values", 10),
-    ("LatePieceDiscarded", "slow_copies", 1),
     ("NameNotSynced", "cleaning_under_crashes", 1),
     ("NoJointQuorum", "zone_fails_while_slots_move", 1),
     ("OpenedEarly", "failing_syncs", 1),

@@ -11,6 +11,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"kDeletedElementsStay", "Applier.DropsTheElementsOfADeletedObject"},
         {"kCopyEndsWithOnePass", "ElementCopy.WhatItAppliesIsTheStateOfTheEntry"},
         {"kReleasedEarly", "Applier.KeepsEntriesInTheLogUntilTheEngineIsDurable"},
+        {"kLatePieceDiscarded", "Copier.TakesAnAnswerThatComesAfterItHasAskedAgain"},
         {"kCopyRestsOnNothing", "Copier.BeginsAgainIfTheEngineHasLostWhatTheCopyRestsOn"},
         {"kCopyOutlivesObject", "Copier.ACopyEndsIfTheObjectIsDeletedMeanwhile"},
         {"kCopyChasesWrites", "Copier.CorrectsItsPiecesByTheEntriesThatItHasLearntMeanwhile"},
