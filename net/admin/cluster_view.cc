@@ -194,7 +194,7 @@ std::set<NodeId> Survey::Former() const {
   return nodes;
 }
 
-std::map<NodeId, ClusterView> Survey::AskIdle() const {
+std::map<NodeId, NodeConfig::Node> Survey::AskIdle() const {
   // Query all nodes in parallel, since each query of a node that is gone waits for the timeout.
   std::map<std::string, absl::StatusOr<ClusterView>> by_address;
   const std::set<NodeId> members = Members();
@@ -209,10 +209,10 @@ std::map<NodeId, ClusterView> Survey::AskIdle() const {
         [this, &query] { query.second = ClusterView::At(*system_, query.first); }));
   }
   queries.clear();  // waits for the answers
-  std::map<NodeId, ClusterView> idle;
+  std::map<NodeId, NodeConfig::Node> idle;
   for (const auto& [address, view] : by_address) {
     if (view.ok() && view->cluster() == first_.cluster() && !members.contains(view->self()))
-      idle.emplace(view->self(), *view);
+      idle[view->self()] = view->Where(view->self());
   }
   return idle;
 }

@@ -88,7 +88,7 @@ class Survey {
   std::set<NodeId> Former() const;
   // Queries the nodes that are known to a member but belong to no shard, and returns those that
   // answer.
-  std::map<NodeId, ClusterView> AskIdle() const;
+  std::map<NodeId, NodeConfig::Node> AskIdle() const;
   // Returns the result of querying `node`.
   // REQUIRES: `node` is or was a member, or was passed to Include.
   const Asked& operator[](NodeId node) const { return asked_.at(node); }

@@ -83,8 +83,7 @@ int PrintStatus(System& system, const Survey& survey) {
                std::to_string(slots), view.ok() ? std::to_string(objects) : "",
                state.empty() ? "member" : state});
   }
-  for (const auto& [id, view] : survey.AskIdle()) {
-    const NodeConfig::Node node = view.Where(id);
+  for (const auto& [id, node] : survey.AskIdle()) {
     nodes.Add({ToString(id), node.zone.empty() ? "-" : node.zone, AddressOf(node), "0", "",
                "holds no slots, and forwards requests"});
   }

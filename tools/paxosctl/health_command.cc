@@ -1,5 +1,6 @@
 // paxosctl health: reports the state of a running cluster, and whether it can lose one more node.
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,6 +37,21 @@ std::vector<NodeHealth> AskAll(System& system, const NodeConfig& config) {
     nodes.push_back({node.id.value(), NodeInfo::Ask(system, node.host, node.resp_port)});
   }
   return nodes;
+}
+
+// Returns the reports of the running nodes without slots that `named` or a member knows.
+std::vector<NodeInfo> AskNonMembers(const NodeConfig& named, const Survey& survey) {
+  std::map<NodeId, NodeConfig::Node> nodes = survey.AskIdle();
+  for (const NodeConfig::Node& node : named.nodes) {
+    if (survey.Former().contains(node.id) && !survey.Members().contains(node.id))
+      nodes.emplace(node.id, node);
+  }
+  std::vector<NodeInfo> reports;
+  for (const auto& [id, node] : nodes) {
+    const absl::StatusOr<NodeInfo> info = NodeInfo::Ask(survey.system(), node.host, node.resp_port);
+    if (info.ok() && info->Text("cluster_name") == named.cluster) reports.push_back(*info);
+  }
+  return reports;
 }
 
 // Estimates the remaining recovery time from the progress that the nodes make in one second.
@@ -111,10 +127,8 @@ absl::StatusOr<int> Health(System& system, const std::string& source) {
   std::optional<Survey> survey;
   ASSIGN_OR_RETURN(const NodeConfig named, ClusterNamedBy(system, source));
   const NodeConfig config = WithCurrentMembers(system, named, &survey);
-  std::vector<NodeInfo> non_members;
-  if (survey.has_value()) {
-    for (const auto& [id, view] : survey->AskIdle()) non_members.push_back(view.info);
-  }
+  const std::vector<NodeInfo> non_members =
+      survey.has_value() ? AskNonMembers(named, *survey) : std::vector<NodeInfo>();
   const ClusterHealth health =
       JudgeCluster(config.cluster, AskAll(system, config), survey, non_members);
   const std::vector<NodeHealth>& nodes = health.nodes;
