@@ -25,7 +25,8 @@ struct SlicedTask::Running : paxsim::Fiber {
 };
 
 paxsim::Duration UnslicedCostMax() {
-  return MUTATE(kWritesHoldThread, kUnslicedCost.value(), paxsim::Seconds(3600));
+  const bool is_unlimited = PLANTED_BUG(kWritesHoldThread) || PLANTED_BUG(kLongWriteStarves);
+  return is_unlimited ? paxsim::Seconds(3600) : kUnslicedCost.value();
 }
 
 bool FillsTask(paxsim::Duration spent) { return spent >= kTaskCost; }

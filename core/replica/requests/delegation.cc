@@ -77,7 +77,8 @@ bool Delegation::OnChosen(Object& object) {
     return true;
   }
   if (core_->seam.owner_link == nullptr || IsInternalObject(object.name) ||
-      core_->seam.store->data_format() < kDataFormatOfDelegation || PLANTED_BUG(kNeverDelegates)) {
+      core_->seam.store->data_format() < kDataFormatOfDelegation || PLANTED_BUG(kNeverDelegates) ||
+      PLANTED_BUG(kLongWriteStarves)) {
     return false;
   }
   Contention& contention = *object.requests.contention;

@@ -108,12 +108,21 @@ TEST_F(LoadPhase, FindsAWriteThatHoldsTheThread) {
   EXPECT_EQ(FirstFailure(1), kShortWaitsName);
 }
 
+TEST_F(LoadPhase, FindsALongWriteThatStarves) {
+  scenario_.load = {.expensive = LoadSpec::Expensive::kRemoval, .slowness = 16, .elements = 4'000};
+  ExpectFailsOnlyWith("LongWriteStarves", kNoStarvationName);
+}
+
+// Requests time out first. If the run continues, resends keep the nodes busy after the burst.
 TEST_F(LoadPhase, FindsACollapseByResends) {
   scenario_.load = {.burst = LoadSpec::Burst::kHashes, .slowness = 160, .in_flight = 128};
   ActivatePlantedBug(FindPlantedBug("ResendsIgnoreLoad")->bug);
-  const std::string oracle = FirstFailure();
-  EXPECT_TRUE(oracle == kNoStarvationName || oracle == kOverloadName || oracle == kRecoveryName)
-      << oracle;
+  RunOptions options;
+  options.continue_past = {kNoStarvationName};
+  const RunReport report = RunScenario(scenario_, /*seed=*/1, options);
+  ASSERT_TRUE(report.failure.has_value());
+  EXPECT_EQ(report.failure->oracle, kRecoveryName);
+  EXPECT_GT(report.shards.resends, report.shards.entries_proposed * 2);
 }
 
 TEST_F(EndPhases, AnIdleClusterRemovesItsTombstones) {
