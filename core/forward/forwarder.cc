@@ -320,8 +320,8 @@ void Forwarder::OnTimer(uint64_t number) {
     if (!forwarded.writes) read_time_.NoteLate(forwarded.asked);
     if (!has_queue(forwarded.asked))
       detector_.OnFailure(forwarded.asked, forwarded.service(), forwarded.asked_at, now);
-    // A replica that was never measured only seems too far away for a probe. Without one, a request
-    // would try it again every second.
+    // A replica whose round trip is unknown is probed, although its default timeout suggests that
+    // it is far away. Otherwise a client's request would test it again every second.
     const bool is_measured = detector_.RoundTrip(forwarded.asked, Instant{INT64_MIN}).has_value();
     const std::string& object = forwarded.query.request.object;
     if (context_.route->members.Holds(forwarded.asked, object)) {

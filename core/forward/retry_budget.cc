@@ -11,7 +11,8 @@ namespace {
 
 constexpr auto kRetriesAtOnce = THRESHOLD(kForwardRetries, uint64_t{6});
 constexpr uint64_t kServedPerRetry = 32;
-// Requests that take less time than this are left to the timeout of the attempt, which is tighter.
+// If requests usually take less than this, the timeout of an attempt is long enough, and is not
+// extended to twice their time.
 constexpr Duration kSlowRequestTime = Milliseconds(25);
 
 }  // namespace
@@ -73,7 +74,8 @@ bool RetryBudget::HasQueue(NodeId replica, const ForwardedRequest& forwarded, si
 }
 
 bool RetryBudget::MayRetry(const ForwardedRequest& forwarded, Instant now) const {
-  // Another replica needs half of the request's time, and the next timeout would be too late.
+  // After `wait_max` a request is always repeated, so that the next replica has at least half of
+  // the request timeout.
   const Duration wait_max =
       request_timeout_ * 7 / 15 - std::min(kForwarderDetection.timeout_max, request_timeout_ / 4);
   if (now - forwarded.begun >= wait_max) return true;

@@ -52,7 +52,8 @@ void Collection::RemoveRange(std::string_view from, std::string_view to, uint64_
 }
 
 void Collection::RemoveRun(std::span<const std::string> names, bool counts) {
-  // A deleted range makes later reads more expensive, and its two bounds are as long as names.
+  // Up to this many adjacent elements are deleted one by one, because a deleted range makes later
+  // reads more expensive.
   constexpr auto kListedMax = THRESHOLD(kListedRemovals, size_t{256});
   if (names.size() > kListedMax || (names.size() > 2 && AreTooLongToList(names)))
     return RemoveRange(names.front(), names.back() + '\0', counts ? names.size() : 0);

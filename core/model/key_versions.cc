@@ -91,7 +91,8 @@ bool EnableLayouts(ObjectState& state) {
 }
 
 std::string WatchedContent(const ObjectState& state, const KeyEntry& entry) {
-  // Nodes of version 1.0 compare the values of strings.
+  // Nodes of version 1.0 compare the values of watched strings, so a value is left out only after
+  // the upgrade.
   if (state.next.may_record && IsLargeString(entry))
     return Encode(
         KeyEntry{.value = {}, .expires_at_ms = entry.expires_at_ms, .version = entry.version});

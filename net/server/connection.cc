@@ -261,7 +261,7 @@ void Connection::CountMemory() {
 
 void Connection::ReportMemory(size_t bytes) {
   counted_bytes_ = bytes;
-  // The time for which a client waits for the store is not held against it.
+  // A client that waits for the store does not count as stalled.
   const bool awaits_store = !waiting_writable_ && (in_line_ || share_.in_flight > 0);
   const Instant progress_at =
       awaits_store ? core_->clock->Now() : std::max(session_.last_command, written_at_);

@@ -31,7 +31,8 @@ void HandshakeQueue::RunSlice() {
     Work step = std::move(steps_.front());
     steps_.pop_front();
     std::move(step)();
-    // The true cost depends on the node's key. A simulated clock stands still within an event.
+    // A real node measures the step, whose time depends on the node's private key. In the simulator
+    // the clock stands still within an event, so the declared cost counts.
     paid_until_ = paid_before + std::max(clock_->Now() - began, meter.spent()) * 2;
   } while (!steps_.empty() && paid_until_ <= began);
   timer_ = TimerId();

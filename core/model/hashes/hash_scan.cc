@@ -48,7 +48,7 @@ class LowestPlaces {
 
   bool IsBeforeNext(uint64_t place) const { return place < page_.next.value_or(UINT64_MAX); }
 
-  // Drops the last place for as long as the page is full without it.
+  // Drops the fields with the highest places, as long as the remaining ones fill the page.
   void Trim() {
     while (places_.size() > 1) {
       const auto last = std::prev(places_.end());

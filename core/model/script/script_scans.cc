@@ -117,7 +117,7 @@ Reply HashScanInScript(ScriptRun& run, std::vector<std::string>& argv) {
   constexpr auto kLargePage = THRESHOLD(kScriptScanNames, uint64_t{4096});
   const bool keeps_count = hash.is_scattered() && hash.size() > kLargePage.value() / 8;
   const uint64_t count = keeps_count ? options.count : std::max(options.count, kLargePage.value());
-  // A cursor is a place followed by a one bit.
+  // A cursor is twice the place plus 1, because 0 means that the scan has ended.
   HashPage page = ReadHashPage(hash, {kScriptCursorBits - 1, *cursor / 2, count},
                                [&](std::string_view field, std::string_view value) {
                                  return ChargeScan(run, field.size() + value.size());

@@ -206,8 +206,8 @@ Duration PeerHealth::ResendTimeout(NodeId node) const {
 Duration PeerHealth::TimeLeft(const Group& group, Duration waited, Instant due) {
   Probe(group);
   const Duration timeout = ResendTimeout(group), least = core_->options.resend_after;
-  // Probes need two round trips to confirm a queue, but a late timer shows that of this thread at
-  // once. A vote passes about six such queues.
+  // Probes need two round trips to detect long queues, but a late timer shows at once that this
+  // thread has one. A proposal and its vote wait in about six such queues, and get twice that time.
   const Duration lateness = core_->Now() - due;
   if (lateness > least / 2 && waited < lateness * 12 && !PLANTED_BUG(kResendsIgnoreLoad))
     return least / 4;

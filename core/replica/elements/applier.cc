@@ -179,7 +179,8 @@ bool Applier::Gather(Object& object, EntryId applied, std::vector<ValuePtr>& val
 }
 
 Applier::Level Applier::Apply(Object& object, EntryId applied, std::vector<ValuePtr> values) {
-  // A copy has to end at once, because it would go on writing to the engine.
+  // During a copy from another replica, entries are applied without a pause. The copy would
+  // otherwise write to the engine between the slices.
   if (!TakeLongToApply(values) || object.IsCopying()) {
     ElementBatch batch;
     absl::Status combined = CombineEffects(object.name, values, &batch);

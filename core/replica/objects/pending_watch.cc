@@ -36,7 +36,7 @@ void PendingWatch::SettleDue(Instant due) {
   const Instant now = core_->Now();
   while (!watched_.empty() && watched_.front().host.settle_at <= now) {
     Object& object = watched_.front();
-    // The proposer gets the time for one resend.
+    // This replica takes over only after the proposer has had time to resend its message once.
     const Duration waited = now - object.host.settle_at + core_->options.settle_after;
     const Duration left = health_->TimeLeft(object.log().group(), waited / 2, due);
     if (left > Duration()) return Arm(left * 2);

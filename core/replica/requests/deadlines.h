@@ -1,8 +1,9 @@
 // Finds the requests that have timed out. It checks all objects with requests several times per
 // time-out, instead of using a timer for each request.
 //
-// While long work on an object makes progress, the timeout of its requests starts anew. No request
-// waits for more than kTimeoutsMax timeouts.
+// The timeout of a request is extended while long work on its object makes progress, while this
+// replica keeps winning the object's entries, and under overload (load_limit.h). No request waits
+// for more than kTimeoutsMax timeouts.
 //
 // A proposal that has timed out stays in memory until its entry is decided. If a group of replicas
 // has no quorum for long, such proposals would fill the memory, so the group's writes are refused

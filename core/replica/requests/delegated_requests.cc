@@ -159,7 +159,8 @@ void DelegatedRequests::Restore(Object& object, size_t index) {
   queued.insert(queued.erase(queued.begin() + index),
                 std::make_move_iterator(merged->parts.begin()),
                 std::make_move_iterator(merged->parts.end()));
-  // The parts may have passed requests of other connections, but deadlines have to ascend.
+  // Deadlines must ascend along the queue, but merging may have moved the parts ahead of older
+  // requests of other connections.
   for (size_t i = index + 1; i < queued.size(); ++i)
     queued[i]->deadline = std::max(queued[i]->deadline, queued[i - 1]->deadline);
   merged->done = nullptr;

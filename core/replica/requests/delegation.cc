@@ -37,8 +37,8 @@ void StopDelegatingTo(NodeId failed, Object& object) {
     object.requests.contention->delegating.reset();
 }
 
-// Call this when the owner has made progress. A long pipeline needs many rounds, and a distant
-// owner needs long for one.
+// Extends the deadlines of the queued requests if the first has used half of its time. Call this
+// when the owner has made progress, because a long pipeline may need more than one timeout.
 void ExtendNearDeadlines(ShardCore& core, Object& object) {
   if (object.HasQueued() &&
       object.requests.queued.front()->deadline <= core.Now() + core.options.request_timeout / 2)

@@ -169,7 +169,7 @@ bool Evaluator::RunOrAbort(Object& object, Op& op, std::vector<model::Reply>& re
     changes |= RecordWatches(op.request, object.decoded.state);
     if (!CROSSES(kUnslicedCost, limit.exceeded())) return changes;
   }
-  // An aborted command may have taken the elements that it could not read for damage.
+  // An aborted command may have mistaken its failed reads for damage, so its error is replaced.
   elements.Fail(absl::ResourceExhaustedError("the request takes too long to run at once"));
   return changes;
 }
@@ -300,7 +300,8 @@ void Evaluator::KeepQueueCurrent(Object& object) {
     if (!Decode(object)) return;
     const RequestWindow::ClientSlot* slot = object.decoded.window.FindClient(id.client);
     if (op->in_doubt && slot != nullptr && slot->sequence == id.sequence) {
-      // The owner has executed a write that was taken back. A later entry may forget its answer.
+      // The owner has executed this delegated write after all. The write is answered now, because a
+      // later entry may no longer hold its reply.
       CHECK(AnswerRepeated(object, op));
       place = queued.erase(place - 1);
       continue;

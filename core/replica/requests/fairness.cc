@@ -80,7 +80,7 @@ void Fairness::KeepTurn(Object& object) {
   const Duration elapsed = now - last.value_or(now);
   if (last.has_value() && elapsed < kBusyPause / 4) return;
   last = now;
-  // On a slow or crowded thread, the next slice may be far away.
+  // The pause grows with the time between slices, which is long on a slow or busy thread.
   Claim(object, EntryId(), std::clamp(elapsed * 3, kBusyPause, kBusyPauseMost));
 }
 

@@ -26,8 +26,9 @@ const char* LoadLimit::Judge(const Request& request) {
   if (!armed_ && open >= kAlwaysAdmitted) Arm();
   admits_below_ = std::min(most, armed_ ? limit_.value_or(most) : kAlwaysAdmitted.value());
   if (open < admits_below_) return nullptr;
-  // A forwarded request was admitted by its own node, which would only repeat it elsewhere. Local
-  // requests keep a third of the excess, so that forwarded ones cannot starve them.
+  // A forwarded request may exceed the limit, because its sender would only repeat it elsewhere.
+  // For every two of them, one local request may exceed it too, so that local clients do not
+  // starve.
   if (request.forward_id != 0) {
     forwarded_ahead_ = std::min(forwarded_ahead_ + 1, kAlwaysAdmitted.value());
     return nullptr;

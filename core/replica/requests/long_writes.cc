@@ -12,7 +12,7 @@
 namespace paxosstore {
 namespace {
 
-// An evaluation that is shorter than this needs no more protection than any other write.
+// A replica asks the others to pause their writes once an evaluation has run for this long.
 constexpr Duration kClaimAfter = Milliseconds(2);
 
 }  // namespace
@@ -25,8 +25,8 @@ void LongWrites::Start(Object& object, bool confirmed) {
   const auto write = open_.insert(
       open_.end(), Write{object.name, op.evaluation, core_->Now(), confirmed && !IsTracked(op)});
   slices_.Add([this, write] {
-    // A slice also brings the waiting writes closer to their turn, so they show progress in
-    // rotation.
+    // Writes that wait for their first slice must not time out. So each slice also reports progress
+    // for one other write, in round-robin order.
     if (write != open_.begin()) ShowProgress(open_.front());
     open_.splice(open_.end(), open_, open_.begin());
     if (RunSlice(*write)) return true;

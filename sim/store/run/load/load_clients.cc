@@ -10,7 +10,7 @@ namespace {
 
 // A request that a node has kept for longer than this counts as admitted.
 constexpr Duration kAdmittedAfter = Seconds(1);
-// Progress extends the deadline of a request, but never by more than this.
+// Every request must end within this time, even if progress extends its deadline.
 constexpr Duration kLongestExtension = Seconds(60);
 
 }  // namespace

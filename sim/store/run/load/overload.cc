@@ -18,7 +18,8 @@ class Overload {
 
   void Run() {
     clients_.AllowRefusals();
-    // A store may do best with short queues or with large batches.
+    // The capacity is the best rate of three numbers of clients, because more clients make both the
+    // batches and the queues longer.
     for (const uint32_t share : {16, 4, 1})
       capacity_ = std::max(capacity_, MeasureClosedLoop(spec_.in_flight / share));
     RunBurst();
@@ -65,8 +66,9 @@ class Overload {
     SendOne(node, [this, node, end](const model::Reply&) { KeepSending(node, end); });
   }
 
-  // Answers come in waves. So the measurement may end with any answer after the burst, and counts
-  // only the requests of the burst.
+  // Checks the rate at which the requests of a burst are served. Answers arrive in batches, so a
+  // fixed end of the measurement could just miss one. The rate is therefore the best average from
+  // the start of the burst to its end or to any later answer.
   void RunBurst() {
     const Instant began = world_.now();
     uint64_t served = 0;
