@@ -118,6 +118,7 @@ class NodeRun final : public ScenarioRun {
   void AwaitProcedures();
   void AwaitClients() { AwaitClients(scenario_.convergence_max); }
   void AwaitClients(Duration limit);
+  void ReadAllKeys();
   void AwaitHealth();
   void Converge();
 
@@ -232,6 +233,14 @@ void NodeRun::AwaitClients(Duration limit) {
   });
 }
 
+// One client reads the objects one after the other, which takes long on long links. A read needs
+// three round trips: to the client's node, to a replica, and to a quorum.
+void NodeRun::ReadAllKeys() {
+  clients_->ReadAllKeys();
+  const Duration for_links = ExchangeTime(scenario_.world) * 3 * cluster_.history().objects();
+  AwaitClients(std::max(scenario_.convergence_max, for_links));
+}
+
 // Convergence is checked before the final reads, because those would repair the replicas.
 void NodeRun::Converge() {
   NodeReplicas& replicas = cluster_.replicas();
@@ -297,16 +306,14 @@ void NodeRun::Stop() {
   if (HasSlowRepair(scenario_.world)) {
     // The oracle "entries spread by themselves" judges the last writes before reads repair them.
     cluster_.RunFor(SpreadBoundOf(scenario_.world) + ObservedReplica::kTickEvery);
-    clients_->ReadAllKeys();
-    AwaitClients();
+    ReadAllKeys();
   }
   Converge();
 }
 
 void NodeRun::AddPhases() {
   cluster_.Then([this] {
-    clients_->ReadAllKeys();
-    AwaitClients();
+    ReadAllKeys();
     desk_.Begin("the check of the bootstrap ids", /*exclusive=*/true,
                 [this] { ExpectBootstrapIds(desk_); });
     desk_.Begin("the audit of the metrics", /*exclusive=*/true, [this] {
