@@ -231,6 +231,8 @@ struct Heartbeat {
   // the sender's monotonic clock, and the receiver returns it at once as `answers_probe`.
   Instant probe = {};
   Instant answers_probe = {};
+  // How long a log record currently waits for the sender's disk, or zero if that is little.
+  Duration disk_delay = {};
 };
 
 // Announces that the sender has lost data and begins `generation`, its new count of data losses

@@ -201,6 +201,7 @@ absl::Status Read(const wire::Heartbeat& in, Heartbeat& out) {
   if (in.echo_ms() != 0) out.echo = WallTime{in.echo_ms()};
   out.probe = Instant{in.probe_ns()};
   out.answers_probe = Instant{in.answers_probe_ns()};
+  out.disk_delay = Milliseconds(in.disk_delay_ms());
   return absl::OkStatus();
 }
 

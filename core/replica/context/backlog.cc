@@ -43,11 +43,18 @@ uint64_t Backlog::OnWrite(size_t records, uint64_t content_bytes) {
   return bytes;
 }
 
-void Backlog::OnDurable(uint64_t bytes) {
+Duration Backlog::OnDurable(uint64_t bytes, Instant began) {
   CHECK_LE(bytes, of_log_);
   of_log_ -= bytes;
   awaited_since_ = core_->TimeOfTurn();
+  last_write_took_ = awaited_since_ - began;
   OnShrunk();
+  return last_write_took_;
+}
+
+Duration Backlog::DiskDelay() const {
+  if (of_log_ == 0 || last_write_took_ < core_->options.resend_after / 3) return {};
+  return Milliseconds(last_write_took_.ns / Milliseconds(1).ns);
 }
 
 void Backlog::OnApplied(std::string_view object, const ElementBatch& batch) {

@@ -29,7 +29,8 @@ class Backlog {
   [[nodiscard]] uint64_t OnWrite(const EntryRecord& record);
   // Does the same for several records, whose names and values have `content_bytes` together.
   [[nodiscard]] uint64_t OnWrite(size_t records, uint64_t content_bytes);
-  void OnDurable(uint64_t bytes);
+  // Removes a write that began at `began` from the backlog. Returns how long it took.
+  Duration OnDurable(uint64_t bytes, Instant began);
   // Adds changes that were applied to the storage engine to the backlog of data that is not on disk
   // yet.
   void OnApplied(std::string_view object, const ElementBatch& batch);
@@ -44,6 +45,9 @@ class Backlog {
   bool Ignores(const Message& message);
 
   uint64_t bytes() const { return of_log_ + of_engine_; }
+  // Returns how long the last log write waited for the disk, in whole milliseconds. Returns zero if
+  // that is too short to matter for any timer, or if no write is waiting now.
+  Duration DiskDelay() const;
   // Returns whether the disk cannot keep up: pending log writes have made no progress for
   // ShardOptions::request_timeout, or a peer's message was dropped within that time because too
   // much data was waiting for the disk.
@@ -66,6 +70,7 @@ class Backlog {
   bool has_held_back_ = false;
   // When the pending log writes last made progress: when the first began, or one became durable.
   Instant awaited_since_;
+  Duration last_write_took_;
   std::optional<Instant> ignored_at_;
 };
 

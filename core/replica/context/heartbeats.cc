@@ -77,6 +77,7 @@ void Heartbeats::Send(NodeId node, bool asks, bool probes, Instant answers_probe
   beat.repair = core_->repair.Say(core_->Now());
   if (probes) beat.probe = members_->health.BeginProbe(node);
   beat.answers_probe = answers_probe;
+  beat.disk_delay = core_->backlog.DiskDelay();
   members_->Send(node, std::make_shared<const Message>(beat));
 }
 

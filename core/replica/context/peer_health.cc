@@ -63,7 +63,8 @@ bool PeerHealth::Receive(NodeId from, Generation generation, const Heartbeat& be
               kWholeNode,
               "notes a change of node {} (votes: {}, hears this node: {}, has disk space: {})",
               from, votes, beat.hears, beat.has_room);
-  peer = {/*met=*/true, core_->TimeOfTurn(), beat.hears, votes, beat.has_room};
+  peer = {/*met=*/true, core_->TimeOfTurn(), beat.hears,
+          votes,        beat.has_room,       beat.disk_delay};
   return votes;
 }
 
@@ -203,7 +204,7 @@ Duration PeerHealth::ResendTimeout(NodeId node) const {
   return TimeoutForRoundTrip(detector.round_trips(node).estimate(), core_->options);
 }
 
-Duration PeerHealth::TimeLeft(const Group& group, Duration waited, Instant due) {
+Duration PeerHealth::TimeLeft(const Group& group, Duration waited, Instant due, bool needs_disks) {
   Probe(group);
   const Duration timeout = ResendTimeout(group), least = core_->options.resend_after;
   // Probes need two round trips to detect long queues, but a late timer shows at once that this
@@ -211,10 +212,35 @@ Duration PeerHealth::TimeLeft(const Group& group, Duration waited, Instant due) 
   const Duration lateness = core_->Now() - due;
   if (lateness > least / 2 && waited < lateness * 12 && !PLANTED_BUG(kResendsIgnoreLoad))
     return least / 4;
-  if (timeout == least || waited >= timeout) return {};
+  if (timeout == least || waited >= timeout) {
+    // A proposal with a prepare waits for three syncs in sequence. The wait goes on in short steps,
+    // because the probes may show that the disks are idle, and so that a message was lost.
+    const Duration for_disks = needs_disks ? DiskDelay(group) * 3 : Duration();
+    if (for_disks == Duration()) return {};
+    return std::clamp(timeout + for_disks - waited, Duration(), least);
+  }
   SOMETIMES(kTimeoutFollowedRoundTrip);
   // The wait at most doubles, because the probes may show that the queues are gone.
   return std::min(timeout - waited, std::max(waited, least));
+}
+
+Duration PeerHealth::DiskDelay(const Group& group) const {
+  if (PLANTED_BUG(kResendsIgnoreLoad)) return {};
+  absl::InlinedVector<std::pair<Duration, ReplicaIndex>, kReplicasMax> delays;
+  delays.emplace_back(core_->backlog.DiskDelay(), group.self);
+  for (ReplicaIndex i = 0; i < group.size; ++i) {
+    const NodeId node = group.nodes[i];
+    const auto peer = peers_.find(node);
+    if (peer != peers_.end() && core_->seam.network->Connected(node) && !MissesProbes(node))
+      delays.emplace_back(peer->second.disk_delay, i);
+  }
+  std::ranges::sort(delays);
+  ReplicaSet fastest;
+  for (const auto& [delay, replica] : delays) {
+    if (group.IsQuorum(fastest.set(replica)))
+      return std::min(delay, core_->options.request_timeout / 3);
+  }
+  return {};
 }
 
 Duration PeerHealth::QueueDelay(const Group& group) const {

@@ -85,8 +85,11 @@ class PeerHealth {
   Duration ResendTimeout(NodeId node) const;
   // Call this when the timer for answers from `group`, which was due at `due`, runs after `waited`.
   // Returns zero if the answers are overdue, and otherwise the time after which to call it again.
-  // Probes the group.
-  Duration TimeLeft(const Group& group, Duration waited, Instant due);
+  // Probes the group. `needs_disks` is true for promises and votes, which follow a sync.
+  Duration TimeLeft(const Group& group, Duration waited, Instant due, bool needs_disks);
+  // Returns how long a log record waits for the disks of the fastest quorum of `group`, or zero if
+  // that is little. Peers report their delays in heartbeats.
+  Duration DiskDelay(const Group& group) const;
   // Returns how much of the round trip to a quorum of `group` is spent in queues, or zero if
   // that is little.
   Duration QueueDelay(const Group& group) const;
@@ -118,6 +121,7 @@ class PeerHealth {
     bool hears_us = true;
     bool votes = true;
     bool has_room = true;
+    Duration disk_delay = {};
   };
   // The times at which probes were sent to a peer.
   struct Probes {

@@ -65,9 +65,10 @@ void Alarms::AwaitAnswers(Object& object, Duration waited, Duration wait) {
     const Duration total = core_->Now() - since;
     objects_->Touch(object);
     object.host.timer = TimerId();
-    const Duration left = members_->health.TimeLeft(object.log().group(), total, due);
+    const Duration left =
+        members_->health.TimeLeft(object.log().group(), total, due, object.log().attempting());
     if (left == Duration()) return budget_.Resend(object);
-    DECISION(object.name, "waits another {} for answers, because round trips are long", left);
+    DECISION(object.name, "waits another {} for answers, because peers are far or slow", left);
     AwaitAnswers(object, total, left);
   };
   object.host.timer = core_->seam.executor->After(wait, core_->Guarded(on_end));
@@ -183,8 +184,10 @@ Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set
     return {};
   }
   const bool preferred = members_->Preferred(object.name) == core_->seam.self;
+  // A rival that has made itself known still needs two syncs.
+  const Duration for_disks = members_->health.DiskDelay(object.log().group()) * 2;
   return BackoffDelay(core_->options, *core_->seam.random, object, preferred, set.wait.mean) +
-         for_queues +
+         std::max(for_queues, for_disks) +
          TimeForWinner(core_->options, members_->health.RoundTrip(object.log().group()));
 }
 

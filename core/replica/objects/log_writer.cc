@@ -65,8 +65,7 @@ void LogWriter::Write(Object& object, Effects::Write& write) {
                                       entry = write.record.entry, state = std::move(write.state)] {
         Prefetch(&object);
         --object.host.writes_in_flight;
-        core_->backlog.OnDurable(bytes);
-        core_->metrics.sync.Record(core_->TimeOfTurn() - began);
+        core_->metrics.sync.Record(core_->backlog.OnDurable(bytes, began));
         if (!state.has_value()) return;
         const DecisionScope scope(object.name);
         ProtocolStep step;

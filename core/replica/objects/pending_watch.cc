@@ -38,7 +38,8 @@ void PendingWatch::SettleDue(Instant due) {
     Object& object = watched_.front();
     // This replica takes over only after the proposer has had time to resend its message once.
     const Duration waited = now - object.host.settle_at + core_->options.settle_after;
-    const Duration left = health_->TimeLeft(object.log().group(), waited / 2, due);
+    const Duration left =
+        health_->TimeLeft(object.log().group(), waited / 2, due, /*needs_disks=*/true);
     if (left > Duration()) return Arm(left * 2);
     Settle(object);
   }

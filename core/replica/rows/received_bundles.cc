@@ -58,8 +58,7 @@ ItemSet ReceivedBundles::WriteAll(Received& received) {
   store.Barrier(
       core_->IfDurable([this, key = received.key, written, records, bytes,
                         began = core_->TimeOfTurn(), generation = members_->generations->own] {
-        core_->backlog.OnDurable(bytes);
-        core_->metrics.sync.Record(core_->TimeOfTurn() - began, records);
+        core_->metrics.sync.Record(core_->backlog.OnDurable(bytes, began), records);
         if (generation == members_->generations->own) Answer(key, written);
       }));
   ForEachItem(written, [&](size_t i) {
@@ -210,7 +209,8 @@ void ReceivedBundles::SettleOldest(Instant due) {
     const Received& oldest = by_arrival_.front();
     if (const Group* const group = members_->groups.Of(oldest.items.front().object)) {
       const Duration waited = now - oldest.settle_at + core_->options.settle_after;
-      const Duration left = members_->health.TimeLeft(*group, waited / 2, due);
+      const Duration left =
+          members_->health.TimeLeft(*group, waited / 2, due, /*needs_disks=*/true);
       if (left > Duration()) return Arm(now + left * 2);
     }
     PromoteOldest(/*settle=*/true);

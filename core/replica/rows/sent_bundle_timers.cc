@@ -100,7 +100,8 @@ bool SentBundles::Resend(SentBundle& bundle) {
     bundle.resend_at = now + ResendDelay();
     return true;
   }
-  if (const Duration left = members_->health.TimeLeft(group, waited, bundle.resend_at);
+  if (const Duration left =
+          members_->health.TimeLeft(group, waited, bundle.resend_at, !bundle.message.reads());
       left > Duration()) {
     bundle.resend_at = now + left;
     return true;

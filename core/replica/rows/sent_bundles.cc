@@ -267,8 +267,7 @@ void SentBundles::Send(SentBundle& bundle) {
     core_->seam.store->Barrier(
         core_->IfDurable([this, bytes, began = bundle.sent_at, votes = bundle.rows.size(),
                           number = bundle.message.number] {
-          core_->backlog.OnDurable(bytes);
-          core_->metrics.sync.Record(core_->TimeOfTurn() - began, votes);
+          core_->metrics.sync.Record(core_->backlog.OnDurable(bytes, began), votes);
           OnDurable(number);
         }));
     if (!bundle.awaits_disk) SendTo(bundle, AllOf(group));

@@ -165,8 +165,11 @@ std::vector<Message> AllKinds() {
   all.emplace_back(RejoinQuery{.generation = Generation(3), .process = UINT64_MAX});
   all.emplace_back(
       RejoinReply{.known = {}, .own = {}, .refused = true, .process = 7, .known_upto = 8});
-  all.emplace_back(
-      Heartbeat{.known = {}, .shown = {}, .probe = Instant{7}, .answers_probe = Instant{8}});
+  all.emplace_back(Heartbeat{.known = {},
+                             .shown = {},
+                             .probe = Instant{7},
+                             .answers_probe = Instant{8},
+                             .disk_delay = Milliseconds(9)});
   const Ballot unanimous = UnanimousBallot(NodeId(2), ConfigurationId(3), Incarnation(4));
   all.emplace_back(RowMessage{{{Bitmap::Kind::kPromised, 1, 5}},
                               Bundle{9, {1, NodeId(2)}, SomeAccepts().items, true, unanimous}});

@@ -1,6 +1,8 @@
 // Tests how resends follow the round trips that probes measure, and their budget.
 #include <gtest/gtest.h>
 
+#include <map>
+
 #include "core/replica/context/heartbeats.h"
 #include "tests/core/replica/lone_replica.h"
 
@@ -17,6 +19,7 @@ struct ProbingReplica : LoneReplica {
       for (const auto& sent : network.Take<Heartbeat>()) {
         Heartbeat answer = Healthy();
         answer.answers_probe = sent.second.probe;
+        answer.disk_delay = disk_delays[sent.first];
         core.seam.executor->After(round_trip, [this, from = sent.first, answer] {
           heartbeats.Receive(from, Generation(), answer);
         });
@@ -33,6 +36,7 @@ struct ProbingReplica : LoneReplica {
   }
 
   Heartbeats heartbeats{&core, &members};
+  std::map<NodeId, Duration> disk_delays;
 };
 
 TEST(Resends, WaitForTwoRoundTrips) {
@@ -51,6 +55,43 @@ TEST(Resends, ArePromptAgainWhenTheDelayHasEnded) {
   replica.ProposeForObjects(1);
   replica.RunWithRoundTrip(Milliseconds(125), Milliseconds(1));
   EXPECT_EQ(replica.core.stats.resends, 1u);
+}
+
+TEST(Resends, WaitForThreeSyncsOfSlowDisks) {
+  ProbingReplica replica;
+  replica.disk_delays = {{n2, Milliseconds(200)}, {n3, Milliseconds(900)}};
+  replica.RunWithRoundTrip(Seconds(2), Milliseconds(1));
+  replica.ProposeForObjects(1);
+  replica.RunWithRoundTrip(Milliseconds(650), Milliseconds(1));
+  EXPECT_EQ(replica.core.stats.resends, 0u);
+  replica.RunWithRoundTrip(Milliseconds(20), Milliseconds(1));
+  EXPECT_EQ(replica.core.stats.resends, 1u);
+}
+
+TEST(Resends, ArePromptAgainWhenTheDisksOfAQuorumAreIdle) {
+  ProbingReplica replica;
+  replica.disk_delays = {{n2, Milliseconds(900)}, {n3, Milliseconds(900)}};
+  replica.RunWithRoundTrip(Seconds(2), Milliseconds(1));
+  replica.ProposeForObjects(1);
+  replica.RunWithRoundTrip(Milliseconds(500), Milliseconds(1));
+  replica.disk_delays.erase(n2);
+  replica.RunWithRoundTrip(Milliseconds(125), Milliseconds(1));
+  EXPECT_EQ(replica.core.stats.resends, 1u);
+}
+
+TEST(Heartbeats, ReportASlowDiskOnlyWhileWritesWaitForIt) {
+  ProbingReplica replica;
+  const auto reported = [&] {
+    replica.heartbeats.SendAll();
+    return replica.network.Take<Heartbeat>().back().second.disk_delay;
+  };
+  Backlog& backlog = replica.core.backlog;
+  const Instant began = replica.core.TimeOfTurn() - Milliseconds(200);
+  const uint64_t first = backlog.OnWrite(1, 0), second = backlog.OnWrite(1, 0);
+  backlog.OnDurable(first, began);
+  EXPECT_EQ(reported(), Milliseconds(200));
+  backlog.OnDurable(second, began);
+  EXPECT_EQ(reported(), Duration());
 }
 
 TEST(Resends, DoNotQueueBehindTheirProbe) {
