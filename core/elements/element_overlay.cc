@@ -164,7 +164,10 @@ void ElementOverlay::DeleteRange(std::string_view from, std::string_view to) {
   const auto last = to.empty() ? changes_.end() : changes_.lower_bound(to);
   if (savepoint_.has_value()) {
     for (auto it = first; it != last; ++it) Save(it->first);
-    if (!savepoint_->ranges.has_value()) savepoint_->ranges = ranges_;
+    if (!savepoint_->ranges.has_value()) {
+      Spend(kElementCopyCost, ranges_.all().size());
+      savepoint_->ranges = ranges_;
+    }
   }
   changes_.erase(first, last);
   if (beneath() == nullptr) return;

@@ -107,6 +107,8 @@ Reply Keyspace::GiveUp() {
 void Keyspace::UndoUnless(absl::FunctionRef<bool()> work) {
   CHECK(!changed_);
   ObjectState before = state_;
+  for (const auto& [key, entry] : before.keys)
+    Spend(kElementCopyCost + kByteCost * std::ssize(entry.value));
   elements_.SetSavepoint();
   if (work()) return elements_.ReleaseSavepoint();
   table_.DiscardChanges();
@@ -213,6 +215,7 @@ void Keyspace::Rename(const std::string& from, const std::string& to) {
 
 void Keyspace::Copy(const std::string& from, const std::string& to) {
   const KeyEntry entry = *Live(from);
+  SpendOnCopy(2 * entry.value.size());
   KeyEntry& copy = entry.collection == 0 ? Fresh(to) : Create(to, entry.type);
   const uint64_t collection = copy.collection;
   copy = entry;

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/model/arguments.h"
 #include "core/model/commands/families.h"
 #include "core/model/errors.h"
@@ -81,6 +82,7 @@ std::variant<BitRange, Reply> ParseRange(const Command& command, size_t from, si
 void ForEachByte(Keyspace& keys, const KeyEntry& string, BitRange range, auto visit) {
   constexpr int64_t kBlock = 64 << 10;
   for (int64_t bit = range.first / 8 * 8; bit <= range.last && keys.elements().status().ok();) {
+    if (!KeepWorking()) return;
     const auto count = static_cast<uint64_t>(std::min((range.last - bit) / 8 + 1, kBlock));
     Spend(kByteCost, 4 * count);
     for (const char byte :
@@ -146,7 +148,7 @@ Reply EvaluateBitop(const Command& command, Keyspace& keys) {
     return Reply::Error("ERR BITOP NOT must be called with a single source key.");
   }
   std::string result;
-  for (size_t i = 2; i < args.size(); ++i) {
+  for (size_t i = 2; i < args.size() && KeepWorking(); ++i) {
     const KeyEntry* entry = keys.Find(args[i]);
     if (HoldsOther(entry, KeyType::kString)) return WrongTypeError();
     std::string value = entry == nullptr ? "" : ReadString(keys.elements(), *entry);
@@ -155,6 +157,7 @@ Reply EvaluateBitop(const Command& command, Keyspace& keys) {
       continue;
     }
     result.resize(std::max(result.size(), value.size()), '\0');
+    Spend(kByteCost, result.size());
     for (size_t at = 0; at < result.size(); ++at) {
       const int a = result[at], b = at < value.size() ? value[at] : 0;
       result[at] = static_cast<char>(all ? a & b : any ? a | b : a ^ b);

@@ -14,6 +14,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/elements/element_overlay.h"
 #include "core/model/object_state.h"
 
@@ -31,10 +33,13 @@ bool IsLargeString(const KeyEntry& entry);
 // or `elements` fails.
 std::string ReadString(ElementOverlay& elements, const KeyEntry& string, uint64_t offset,
                        uint64_t count);
-// Returns the whole value of `string`.
+// Returns the whole value of `string`, or less if the work is aborted or `elements` fails.
 inline std::string ReadString(ElementOverlay& elements, const KeyEntry& string) {
-  if (string.layout == KeyLayout::kPlain) return string.value;
-  return ReadString(elements, string, 0, string.chunked_bytes);
+  if (string.layout != KeyLayout::kPlain)
+    return ReadString(elements, string, 0, string.chunked_bytes);
+  if (!KeepWorking()) return {};
+  Spend(kByteCost, string.value.size());
+  return string.value;
 }
 bool StringEquals(ElementOverlay& elements, const KeyEntry& string, std::string_view value);
 

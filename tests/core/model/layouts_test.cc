@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/imports.h"
+#include "core/base/slices.h"
 #include "core/model/hashes/hash_scan.h"
 #include "core/model/key_table.h"
 #include "core/model/key_versions.h"
@@ -113,6 +114,22 @@ TEST_F(LayoutsTest, CommandsSeeTheSameStringInChunks) {
   for (const auto& [name, chunk] : new_.elements.changes()) EXPECT_LE(chunk->size(), 8192u);
   Both({"GETSET", "k", "short"});
   EXPECT_FALSE(new_.elements.changed());
+}
+
+TEST_F(LayoutsTest, RepeatedWorkOnAWholeStringReachesTheWorkLimit) {
+  Both({"SET", "k", std::string(1'000'000, 'v')});
+  const std::vector<std::string> commands[] = {
+      {"BITCOUNT", "k"},
+      {"BITOP", "OR", "k", "k", "none", "none", "none", "none"},
+      {"MGET", "k", "k", "k", "k", "k"},
+      {"EVAL", "for i = 1, 9 do redis.pcall('INCR', 'k') end", "1", "k"},
+      {"EVAL", "for i = 1, 9 do redis.call('COPY', 'k', '{k}2', 'REPLACE') end", "1", "k"}};
+  for (const auto& argv : commands) {
+    WholeState state = old_;
+    WorkLimit limit(paxsim::Milliseconds(3));
+    RunCommand(argv, state);
+    EXPECT_TRUE(limit.exceeded()) << argv[0] << " " << argv[1];
+  }
 }
 
 TEST_F(LayoutsTest, LargeStringsAmongSeveralKeysAreAlwaysSplit) {
