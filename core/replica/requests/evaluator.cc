@@ -12,6 +12,8 @@
 #include "core/base/threshold.h"
 #include "core/cluster/object_gate.h"
 #include "core/model/change_counts.h"
+#include "core/model/command_table.h"
+#include "core/model/key_table.h"
 #include "core/model/key_versions.h"
 #include "core/model/keyspace.h"
 #include "core/model/limits.h"
@@ -219,6 +221,10 @@ bool Evaluator::RunCommands(Op& op, model::ObjectState& state, ElementOverlay& e
     if (!replies.empty()) {
       if (!KeepWorking()) break;
       made += BytesOf(replies.back());
+      // Each script copies the head so that it can be undone, so the head must stay small.
+      if (changed && state.keys.size() > 1 &&
+          command.spec->group == model::CommandGroup::kScripting)
+        MoveKeysToElements(state, elements);
     }
     if (made > THRESHOLD(kMadeBytes, model::kMadeBytesMax)) {
       elements.GiveUp();

@@ -8,6 +8,7 @@
 #include "absl/strings/str_split.h"
 #include "core/base/cost.h"
 #include "core/base/threshold.h"
+#include "core/replica/requests/evaluator.h"
 #include "tests/core/replica/requests/serving_replica.h"
 
 namespace paxosstore {
@@ -80,6 +81,25 @@ TEST(LongWrites, AWriteThatChangesNothingWaitsForAQuorumButNeedsNoEntry) {
   AwaitAnswer(replica, slow);
   EXPECT_EQ(slow, "\"1\"") << "a confirmed read does not start over";
   EXPECT_EQ(replica.core.stats.entries_proposed, 1u);
+}
+
+TEST(LongWrites, ScriptsThatFillANewObjectHaveLinearCost) {
+  const auto cost_of = [](int scripts) {
+    Op op;
+    op.request.object = "t";
+    for (int i = 0; i < scripts; ++i) {
+      op.request.commands.push_back(std::get<model::Command>(model::ParseCommand(
+          {"EVAL", "redis.call('INCR', KEYS[1])", "1", "{t}" + std::to_string(i)})));
+    }
+    model::ObjectState state;
+    ElementOverlay elements;
+    std::vector<model::Reply> replies;
+    const CostMeter meter;
+    Evaluator::RunCommands(op, state, elements, replies);
+    EXPECT_EQ(CountKeys(state).count, replies.size());
+    return meter.spent();
+  };
+  EXPECT_LT(cost_of(1000), cost_of(100) * 11);
 }
 
 TEST(LongWrites, ManyShorterRequestsDoNotAddUpInOneEvent) {
