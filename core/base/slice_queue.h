@@ -25,6 +25,7 @@ class SliceQueue {
   // Adds a job. Its first slice does not run inside this call.
   void Add(Job job);
   bool empty() const { return jobs_.empty(); }
+  size_t size() const { return jobs_.size(); }
 
  private:
   void Schedule();

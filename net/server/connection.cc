@@ -403,7 +403,7 @@ void Connection::RunData(std::vector<std::string>& argv, Request& request) {
   Submit(request);
 }
 
-// Runs the script in slices, the first of them at once. Later commands wait for the last slice.
+// Runs the script in slices. Later commands wait for the last slice.
 void Connection::RunKeylessScript(std::vector<std::string> argv, const RequestId& id) {
   const auto task =
       std::make_shared<SlicedTask>([this, self = Ptr(this), argv = std::move(argv), id]() mutable {
@@ -422,7 +422,9 @@ void Connection::RunKeylessScript(std::vector<std::string> argv, const RequestId
         };
         SchedulePump();
       });
-  if (!task->RunSlice()) return;
+  // A paused script keeps its memory, so only this many may begin before it is their turn.
+  constexpr size_t kPausedScriptsMax = 8;
+  if (core_->long_scripts.size() < kPausedScriptsMax && !task->RunSlice()) return;
   in_line_ = true;
   core_->long_scripts.Add([self = Ptr(this), task] {
     if (!self->closed_ && task->RunSlice()) return true;

@@ -112,6 +112,17 @@ TEST_F(ServerTest, ALongScriptWithoutKeysDelaysOnlyItsOwnConnection) {
       Says(*slow, "MULTI\r\n" + script + "EXEC\r\n", ":7\r\n+OK\r\n+QUEUED\r\n*1\r\n:7\r\n"));
 }
 
+TEST_F(ServerTest, OnlyAFewScriptsWithoutKeysArePausedAtATime) {
+  std::vector<decltype(Connect())> slow(10);
+  for (auto& wire : slow) wire = Connect();
+  auto other = Connect();
+  for (auto& wire : slow)
+    ASSERT_TRUE(Says(*wire, "PING\r\nEVAL \"while true do end\" 0\r\n", "+PONG\r\n"));
+  other->Send("INFO commandstats\r\n");
+  EXPECT_TRUE(RunUntil(
+      loop_, [&] { return other->got.find("cmdstat_eval:calls=8,") != std::string::npos; }));
+}
+
 TEST_F(ServerTest, AKeyIsWatchedOnceUntilItIsLetGo) {
   auto wire = Connect();
   EXPECT_TRUE(Says(*wire, "WATCH a a\r\nWATCH a\r\nUNWATCH\r\nWATCH a\r\n",
