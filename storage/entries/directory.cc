@@ -166,13 +166,14 @@ uint32_t FirstExpiry(const ObjectLogState& state) {
   expiring_keys -= NewestExpiry(before).keys;
 }
 
-// Updates the counts for an object that has become a tombstone, or has ceased to be one.
+// Updates the counts for an object that has become a tombstone, or has ceased to be one. A new key
+// that is written with a prepare does both.
 [[gnu::noinline]] void CountTombstone(const Directory::Object& object,
-                                      absl::btree_map<uint32_t, uint32_t>& by_slot,
-                                      uint64_t& total) {
-  const auto in_slot = by_slot.try_emplace(SlotOfObject(object.name())).first;
+                                      std::vector<uint32_t>& by_slot, uint64_t& total) {
+  if (by_slot.empty()) by_slot.resize(kSlots);
+  uint32_t& in_slot = by_slot[SlotOfObject(object.name())];
   object.IsTombstone() ? ++total : --total;
-  if ((object.IsTombstone() ? ++in_slot->second : --in_slot->second) == 0) by_slot.erase(in_slot);
+  object.IsTombstone() ? ++in_slot : --in_slot;
 }
 
 }  // namespace
@@ -213,8 +214,11 @@ bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
 }
 
 std::optional<uint32_t> Directory::NextSlotWithTombstone(uint32_t from) const {
-  const auto at = tombstones_.lower_bound(from);
-  return at == tombstones_.end() ? std::nullopt : std::optional(at->first);
+  if (some_.tombstones == 0 || from >= kSlots) return std::nullopt;
+  const auto at = std::find_if(tombstones_.begin() + from, tombstones_.end(),
+                               [](uint32_t count) { return count > 0; });
+  if (at == tombstones_.end()) return std::nullopt;
+  return static_cast<uint32_t>(at - tombstones_.begin());
 }
 
 // --- Earlier entries

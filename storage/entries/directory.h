@@ -14,7 +14,6 @@
 #include <optional>
 #include <string_view>
 
-#include "absl/container/btree_map.h"
 #include "absl/container/btree_set.h"
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
@@ -217,7 +216,8 @@ class Directory {
   absl::btree_set<uint64_t> by_place_;  // the place in the upper half, the index in the lower half
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated
-  absl::btree_map<uint32_t, uint32_t> tombstones_;        // their number, by slot
+  // The number of tombstones in each slot. It is empty until there has been one.
+  std::vector<uint32_t> tombstones_;
   bool loading_ = true;
   SegmentUsage usage_;
   SlotCounts live_keys_;

@@ -100,12 +100,13 @@ void RowTable::RecordInherited(const Row& row, Ballot ballot) {
 }
 
 // Remembers the durable state of the row's pending entry, which is about to get another record.
-void RowTable::KeepDurable(const Row& row) {
+// Inlining lets the compiler drop most of the assertions in Abseil's containers.
+[[gnu::flatten]] void RowTable::KeepDurable(const Row& row) {
   if (IsQuiet(row.stored) || row.stored.memory->unsynced) return;
   durable_[KeyOfRow(row)] = {row.stored.promised, row.stored.accepted};
 }
 
-void RowTable::ForgetDurable(const Row& row) { durable_.erase(KeyOfRow(row)); }
+[[gnu::flatten]] void RowTable::ForgetDurable(const Row& row) { durable_.erase(KeyOfRow(row)); }
 
 RowBallots RowTable::DurableOf(const Row& row) const {
   const auto found = durable_.find(KeyOfRow(row));
