@@ -55,10 +55,12 @@ ItemSet ReceivedBundles::WriteAll(Received& received) {
   const int records = std::popcount(written & ~received.written);
   received.written |= written;
   const uint64_t bytes = core_->backlog.OnWrite(records, received.bundle.items->size());
+  ++syncing_;
   store.Barrier(
       core_->IfDurable([this, key = received.key, written, records, bytes,
                         began = core_->TimeOfTurn(), generation = members_->generations->own] {
         core_->metrics.sync.Record(core_->backlog.OnDurable(bytes, began), records);
+        --syncing_;
         if (generation == members_->generations->own) Answer(key, written);
       }));
   ForEachItem(written, [&](size_t i) {
@@ -108,6 +110,7 @@ void ReceivedBundles::Answer(const Key& key, ItemSet written) {
   Received& received = *found->second;
   const RowBallots ballots{received.bundle.ballot, received.bundle.accepted()};
   ItemSet durable = 0;
+  bool has_objects = false;
   ForEachItem(written & received.open, [&](size_t i) {
     const Row row = RowOf(received, i);
     if (!HoldsVote(row.stored, received.items[i].chosen, ballots.accepted)) return;
@@ -120,10 +123,17 @@ void ReceivedBundles::Answer(const Key& key, ItemSet written) {
     durable |= OnlyItem(i);
     // An Object that has replaced the row must not deny to a reader the vote that is reported here.
     Object* const object = core_->failed ? nullptr : objects_->Find(row.name);
+    has_objects |= object != nullptr;
     if (object != nullptr && !PLANTED_BUG(kObjectDeniesReportedVote))
       objects_->forms.MarkDurable(*object, row.stored.chosen.Next(), ballots);
   });
-  sender_->Answer(key.first, AnswerKindOf(received.bundle), received.bundle, durable);
+  // The same sync may have covered other bundles. But an Object's newer state must not overtake the
+  // answer.
+  if (syncing_ > 0 && !has_objects) {
+    sender_->AnswerSoon(key.first, AnswerKindOf(received.bundle), received.bundle, durable);
+  } else {
+    sender_->Answer(key.first, AnswerKindOf(received.bundle), received.bundle, durable);
+  }
   if (received.bundle.prepares) Close(found, written);
 }
 

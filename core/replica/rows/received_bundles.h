@@ -74,6 +74,7 @@ class ReceivedBundles {
   BundleSender* sender_;
   std::list<Received> by_arrival_;
   ByKey by_key_;
+  size_t syncing_ = 0;  // The number of answers that wait for the disk.
   bool armed_ = false;
 };
 

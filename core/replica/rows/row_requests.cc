@@ -262,7 +262,7 @@ void RowRequests::PromoteBundled() {
 }
 
 void RowRequests::PromoteAll() {
-  sender_.SendNotices();
+  sender_.SendQueued();
   for (const ActiveRow& active : active_.all()) {
     if (active.stage != Stage::kUnused) Promote(active);
   }

@@ -29,7 +29,7 @@ class RowRequests final : public RowPath {
   // Handles the bitmaps and the bundle of another replica. This also works while rows are disabled.
   void Receive(NodeId from, const RowMessage& message, DeliverFn deliver);
   // Sends the commit notices that are waiting for a message to go with.
-  void SendNotices() { sender_.SendNotices(); }
+  void SendNotices() { sender_.SendQueued(); }
 
   // Returns whether the row is an open item of the bundle `number`.
   bool IsInBundle(std::string_view name, uint64_t number) const;

@@ -385,7 +385,9 @@ void SentBundles::Decide(SentBundle& bundle, ItemSet decided) {
   if (bundle.message.reads()) return;
   objects_->unanimity.OnOwnChosen(group, ballot, bundle.two_voted_at);
   sender_->OweNotice(group, bundle.message, decided);
-  if ((decided & bundle.contested) != 0) sender_->SendNotices();
+  if ((decided & bundle.contested) == 0) return;
+  // The same message or sync may decide other bundles too.
+  by_number_.size() > 1 ? sender_->SendSoon() : sender_->SendQueued();
 }
 
 // --- leaving items to Objects
