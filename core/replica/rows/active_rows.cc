@@ -32,6 +32,7 @@ ActiveRow& ActiveRows::FindOrAdd(std::string_view name, const Group& group) {
   unused_.pop_back();
   row.name = name;
   row.handle = {};
+  row.wait.is_over = false;
   row.group = &group;
   by_name_.insert_commit(row, place);
   return row;

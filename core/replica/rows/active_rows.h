@@ -25,6 +25,7 @@ struct ActiveRow : boost::intrusive::unordered_set_base_hook<boost::intrusive::s
     kUnused,
     kScheduled,  // Its queued requests start in a task that has been posted.
     kLoading,    // Its value is being read from the disk.
+    kWaiting,    // Its queued requests wait for another replica's entry.
     kBundled,    // Its started requests are an item of `bundle`.
   };
   Stage stage = Stage::kUnused;
@@ -51,6 +52,14 @@ struct ActiveRow : boost::intrusive::unordered_set_base_hook<boost::intrusive::s
     EntryId entry;
     std::string value;  // The encoded value of `entry`, once it has arrived.
   } load;
+
+  // The wait for another replica's entry (waiting_rows.h).
+  struct Wait {
+    Instant since;
+    Duration limit;
+    // True if such an entry was chosen ahead of the queued requests, or was awaited in vain.
+    bool is_over = false;
+  } wait;
 };
 
 class ActiveRows {
@@ -63,6 +72,7 @@ class ActiveRows {
   // Makes `row` unused. Its address stays valid until ReleaseMemory.
   void Remove(ActiveRow& row);
   bool empty() const { return by_name_.empty(); }
+  size_t size() const { return by_name_.size(); }
 
   // All structs, including the unused ones, in a deterministic order.
   std::deque<ActiveRow>& all() { return rows_; }

@@ -11,6 +11,12 @@ void RowRequests::CheckInvariants() const {
   CHECK_EQ(posted_at_.has_value(), !scheduled_.empty());
   sent_.CheckInvariants();
   received_.CheckInvariants();
+  waiting_.CheckInvariants();
+}
+
+void WaitingRows::CheckInvariants() const {
+  CHECK(armed_ || rows_.empty());
+  for (const ActiveRow* active : rows_) CHECK(active->stage == ActiveRow::Stage::kWaiting);
 }
 
 void SentBundles::CheckInvariants() const {

@@ -11,6 +11,16 @@
 #include "core/cluster/members_object.h"
 
 namespace paxosstore {
+namespace {
+
+// Requests that have not started let one entry of another replica go first. From then on they need
+// an Object, which takes turns with other writers, and checks each entry for their request ids.
+bool MayBePassedOver(const ActiveRow& active) {
+  return !active.wait.is_over && (active.stage == ActiveRow::Stage::kScheduled ||
+                                  active.stage == ActiveRow::Stage::kWaiting);
+}
+
+}  // namespace
 
 bool AreRowsUsable(const ShardCore& core, const Members& members) {
   return core.row_path != nullptr && members.generations->knows_all &&
@@ -80,8 +90,8 @@ bool ReceivedBundles::Write(Received& received, size_t index, uint32_t data_form
   if (!bundle.prepares && std::max(model::DataFormatOf(item.value.payload),
                                    RequestWindow::DataFormatOf(item.value.window)) > data_format)
     return false;
-  // Requests of this replica's own clients may compete with the item.
-  if (active_->Find(item.object) != nullptr || BUGGIFY(kLeaveRowPath)) return false;
+  const ActiveRow* const active = active_->Find(item.object);
+  if ((active != nullptr && !MayBePassedOver(*active)) || BUGGIFY(kLeaveRowPath)) return false;
   if (!objects_->forms.MakeRow(item.object)) return false;
   const Row row = objects_->rows.FindOrInherit(item.object, &received.handles[index]);
   if (core_->failed) return false;
@@ -95,7 +105,22 @@ bool ReceivedBundles::Write(Received& received, size_t index, uint32_t data_form
     objects_->rows.Vote(row, *vote, item.value);
     return true;
   }
+  if (active == nullptr && LearnPrevious(row, item)) return Write(received, index, data_format);
   return IsPendingAt(row.stored, item.chosen, {bundle.ballot, bundle.accepted()});
+}
+
+// An item also names the ballot at which the previous entry was chosen, and may overtake the commit
+// notice of another proposer. Returns true if the row learns that entry from it.
+bool ReceivedBundles::LearnPrevious(const Row& row, const BundleItem& item) {
+  const StoredRow& stored = row.stored;
+  if (stored.memory == nullptr || !stored.memory->bundled || item.chosen_at.IsNone() ||
+      stored.chosen.Next() != item.chosen || stored.accepted != item.chosen_at)
+    return false;
+  const std::string_view value = VoteOf(row.name, stored);
+  if (value.empty()) return false;
+  SOMETIMES(kRowLearnedFromItem);
+  objects_->rows.Learn(row, value);
+  return true;
 }
 
 Row ReceivedBundles::RowOf(Received& received, size_t index) const {
@@ -156,8 +181,10 @@ void ReceivedBundles::Learn(NodeId from, const Bitmap& chosen, DeliverFn deliver
     const bool is_row = row.stored.memory != nullptr && row.stored.memory->bundled;
     const bool holds = HoldsVote(row.stored, item.chosen, received.bundle.ballot) ||
                        PLANTED_BUG(kChosenBitUnchecked);
-    if (is_row && holds && !BUGGIFY(kLeaveRowPath))
+    if (is_row && holds && !BUGGIFY(kLeaveRowPath)) {
+      if (ActiveRow* const active = active_->Find(item.object)) active->wait.is_over = true;
       return objects_->rows.Learn(row, item.value.encoded);
+    }
     if (VersionOf(row.stored) <= item.chosen)
       deliver(MessageOfBit(chosen.kind, received.bundle, item));
     // The general path may have dropped the notice, and the row must not outlive its bundle.

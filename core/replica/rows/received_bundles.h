@@ -60,6 +60,7 @@ class ReceivedBundles {
 
   ItemSet WriteAll(Received& received);
   bool Write(Received& received, size_t index, uint32_t data_format);
+  bool LearnPrevious(const Row& row, const BundleItem& item);
   void Answer(const Key& key, ItemSet written);
   void Close(ByKey::iterator bundle, ItemSet items);
   Row RowOf(Received& received, size_t index) const;

@@ -23,7 +23,8 @@ RowRequests::RowRequests(ShardCore* core, Members* members, Objects* objects, Re
       evaluator_(core, &requests->queue),
       sender_(core, members),
       sent_(core, members, objects, &sender_, [this](ActiveRow& active) { Finish(active); }),
-      received_(core, members, objects, &active_, &sender_) {
+      received_(core, members, objects, &active_, &sender_),
+      waiting_(core, members, &active_, [this](ActiveRow& active) { Schedule(active); }) {
   if (core->options.bundle_items_max > 0) core->row_path = this;
 }
 
@@ -78,6 +79,7 @@ void RowRequests::PostStart() {
 
 void RowRequests::StartScheduled() {
   evaluator_.ReadClock(members_->wall_clock);
+  if (!waiting_.empty()) waiting_.ResumeDue();
   const CostMeter meter;
   size_t next = 0;
   while (next < scheduled_.size() && !core_->failed) {
@@ -93,14 +95,13 @@ void RowRequests::StartScheduled() {
   sent_.SendAll();
 }
 
-// Starts all queued requests of the row, or the read of its value. Returns false if they need an
-// Object.
+// Starts all queued requests of the row, or lets them wait for its value or its pending entry.
+// Returns false if they need an Object.
 bool RowRequests::Start(ActiveRow& active) {
   const DecisionScope scope(active.name);
   const Row row = objects_->rows.FindOrInherit(active.name, &active.handle);
-  if (core_->failed || !AreRowsUsable(*core_, *members_) || !IsQuiet(row.stored) ||
-      BUGGIFY(kLeaveRowPath))
-    return false;
+  if (core_->failed || !AreRowsUsable(*core_, *members_) || BUGGIFY(kLeaveRowPath)) return false;
+  if (!IsQuiet(row.stored)) return waiting_.Add(active, row.stored, sent_.write_time());
   const EntryId version = VersionOf(row.stored);
   ValueView chosen;
   std::string inherited;
@@ -244,6 +245,7 @@ void RowRequests::HandOver(Object& object) {
   ActiveRow* const active = active_.Find(object.name);
   if (active == nullptr) return;
   if (active->stage == Stage::kLoading) core_->seam.executor->Cancel(active->load.timeout);
+  if (active->stage == Stage::kWaiting) waiting_.Remove(*active);
   // A row that is still preparing has not voted for its value.
   ValuePtr proposed = object.log().pending().actual().value;
   if (proposed == nullptr && object.log().attempting())

@@ -9,6 +9,7 @@
 #include "core/replica/requests/requests.h"
 #include "core/replica/rows/row_evaluator.h"
 #include "core/replica/rows/sent_bundles.h"
+#include "core/replica/rows/waiting_rows.h"
 
 namespace paxosstore {
 
@@ -67,6 +68,7 @@ class RowRequests final : public RowPath {
   BundleSender sender_;
   SentBundles sent_;
   ReceivedBundles received_;
+  WaitingRows waiting_;
   // The rows that StartScheduled will look at. Some may have been promoted since.
   std::vector<ActiveRow*> scheduled_;
   // When that task was posted, if it is pending. Requests take this as the time of their arrival.

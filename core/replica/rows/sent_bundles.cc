@@ -383,6 +383,7 @@ void SentBundles::Decide(SentBundle& bundle, ItemSet decided) {
     decided_(active);
   });
   if (bundle.message.reads()) return;
+  write_time_ = (write_time_ * 7 + (core_->TimeOfTurn() - bundle.sent_at)) / 8;
   objects_->unanimity.OnOwnChosen(group, ballot, bundle.two_voted_at);
   sender_->OweNotice(group, bundle.message, decided);
   if ((decided & bundle.contested) == 0) return;

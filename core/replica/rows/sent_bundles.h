@@ -76,6 +76,9 @@ class SentBundles {
   // Handles promises, votes, or confirmations of reads. A bitmap for an unknown bundle is ignored.
   void Receive(NodeId from, const Bitmap& bitmap, DeliverFn deliver);
 
+  // Returns the moving average of the time from an accept request to its quorum.
+  Duration write_time() const { return write_time_; }
+
   // REQUIRES: the row is an open item.
   static RowPath::Proposal ProposalOf(const ActiveRow& active);
   // Lets `object` continue the item of `active`, with the answers that have arrived so far.
@@ -119,6 +122,7 @@ class SentBundles {
   const std::function<void(ActiveRow&)> decided_;
   std::map<uint64_t, SentBundle> by_number_;
   std::vector<SentBundle*> unsent_;
+  Duration write_time_;
   uint32_t write_bundles_ = 0;  // It counts the bundles other than reads, and may wrap around.
   size_t last_bytes_ = 0;  // The size of the last bundle, which the next one is likely to have too.
 };

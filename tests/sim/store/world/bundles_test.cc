@@ -53,6 +53,40 @@ TEST(Bundles, StayTogetherWhenTheThirdVoteIsLate) {
   EXPECT_TRUE(cluster.Converges());
 }
 
+// Begins to set many keys at `node`, and returns the answer to the last write.
+Cluster::Answer BeginPipeline(Cluster& cluster, NodeId node) {
+  Cluster::Answer last;
+  for (uint64_t i = 0; i < kPipelinedKeys; ++i)
+    last = cluster.Begin(node, "SET k" + std::to_string(i) + " w");
+  return last;
+}
+
+bool AwaitVote(Cluster& cluster, NodeId node, const std::string& key) {
+  return cluster.RunUntil(
+      [&] { return !cluster.HostOf(node, key).shard()->Inspect(key).pending.accepted.IsNone(); },
+      Seconds(1));
+}
+
+TEST(Bundles, CarryWritesThatFindAnotherReplicasEntryInProgress) {
+  Cluster cluster;
+  cluster.RunFor(Milliseconds(1200));
+  MessagesPerSet(cluster, n2);
+  BeginPipeline(cluster, n1);
+  ASSERT_TRUE(AwaitVote(cluster, n2, "k255"));
+  EXPECT_LE(MessagesPerSet(cluster, n2), 0.5);
+  EXPECT_EQ(cluster.stats().entries_proposed, 3 * kPipelinedKeys);
+}
+
+TEST(Bundles, DoNotWaitLongForTheEntriesOfADeadReplica) {
+  Cluster cluster;
+  cluster.RunFor(Milliseconds(1200));
+  BeginPipeline(cluster, n1);
+  ASSERT_TRUE(AwaitVote(cluster, n2, "k255"));
+  cluster.Crash(n1);
+  const Cluster::Answer answer = BeginPipeline(cluster, n2);
+  EXPECT_TRUE(cluster.RunUntil([&] { return answer->has_value(); }, Milliseconds(50)));
+}
+
 TEST(Bundles, AreSentAgainWhenAllAnswersAreLate) {
   Cluster cluster;
   MessagesPerSet(cluster, n1);
