@@ -18,7 +18,7 @@ paxosstore_library(core_replica
     requests/long_writes.cc requests/sliced_evaluation.cc
     requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc requests/waiting.cc
     requests/waiting_order.cc requests/writer.cc rows/active_rows.cc rows/bundle_sender.cc rows/invariants.cc
-    rows/received_bundles.cc rows/row_evaluator.cc rows/row_requests.cc rows/sent_bundle_timers.cc rows/sent_bundles.cc
+    rows/received_bundles.cc rows/row_evaluator.cc rows/row_requests.cc rows/sent_bundle.cc rows/sent_bundles.cc
     rows/waiting_rows.cc requests/changed_keys.cc requests/waiter_index.cc
     requests/hash_converter.cc
   LINK core_peers core_cluster core_messages core_elements core_paxoslog core_model absl::btree absl::flat_hash_map

@@ -15,39 +15,13 @@
 
 #include <functional>
 #include <map>
-#include <memory>
-#include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/replica/rows/received_bundles.h"
+#include "core/replica/rows/sent_bundle.h"
 
 namespace paxosstore {
-
-struct SentBundle {
-  Bundle message;
-  // The items, encoded as accept requests or read queries. They grow until the bundle is sent.
-  std::shared_ptr<std::string> items;
-  // True while the bundle must not leave, because this replica's own records are not durable. A
-  // restarted replica could otherwise use the ballot of a prepare or of a first entry again.
-  bool awaits_disk = false;
-  const Group* group = nullptr;
-  ConfigurationId configuration;
-  Incarnation incarnation;
-  std::vector<ActiveRow*> rows;  // The row of each item. It is valid while the item is open.
-  ItemSet open = 0;              // These items are undecided rows.
-  ItemSet promoted = 0;          // Objects may still wait for the answers to these items.
-  // Another replica wrote the previous entry of these items, so it is likely to wait for their
-  // notice.
-  ItemSet contested = 0;
-  AnswerBits answers = {};  // The durable promises or votes, or the confirmations of reads.
-  std::array<Generation, kReplicasMax> generations = {};  // In which the replicas have answered.
-  ReplicaSet asked;                                       // The receivers, and this replica.
-  Instant sent_at;
-  Instant two_voted_at;         // When an item first lacked only its third vote; zero if none has.
-  Instant resend_at;            // When the general path would repeat an item's message.
-  Instant deadline{INT64_MAX};  // When the first request of any item times out.
-  TimerId timer;
-};
 
 class SentBundles {
  public:
@@ -104,7 +78,6 @@ class SentBundles {
   void Count(SentBundle& bundle);
   void Decide(SentBundle& bundle, ItemSet decided);
 
-  // sent_bundle_timers.cc defines these functions.
   Duration ResendDelay() const;
   void AwaitThirdVote(SentBundle& bundle);
   void SetTimer(SentBundle& bundle, Instant at);
