@@ -394,8 +394,19 @@ void SegmentLog::ReleaseRetired(SegmentNumber oldest) {
 
 // --- Reading ---
 
+// Returns the record's group if the file may lack it. That includes the groups of a failed write or
+// sync, whose records would otherwise look damaged.
+const CommitGroup* SegmentLog::FindInMemory(const Location& location) const {
+  if (!error_.ok()) {
+    for (const CommitGroup& group : flying_) {
+      if (group.Holds(location)) return &group;
+    }
+  }
+  return builder_.Find(location);
+}
+
 absl::StatusOr<RecordView> SegmentLog::Read(const Location& location, std::string* bytes) const {
-  if (const CommitGroup* group = builder_.Find(location); group != nullptr) {
+  if (const CommitGroup* group = FindInMemory(location); group != nullptr) {
     bytes->assign(group->bytes, location.offset - group->offset, location.length);
   } else {
     RETURN_IF_ERROR(
@@ -407,7 +418,7 @@ absl::StatusOr<RecordView> SegmentLog::Read(const Location& location, std::strin
 }
 
 std::optional<RecordView> SegmentLog::TryRead(const Location& location, std::string* bytes) const {
-  if (const CommitGroup* group = builder_.Find(location); group != nullptr) {
+  if (const CommitGroup* group = FindInMemory(location); group != nullptr) {
     bytes->assign(group->bytes, location.offset - group->offset, location.length);
   } else if (!SlotOf(location).file->TryReadAt(location.offset, location.length, bytes)) {
     return std::nullopt;
@@ -420,7 +431,7 @@ void SegmentLog::ReadAsync(const Location& location, RecordFn done) {
   auto finish = alive_.Guard([this, number = last_read_](const absl::StatusOr<std::string>& bytes) {
     FinishRead(number, bytes.ok() ? *bytes : std::string_view());
   });
-  const CommitGroup* const group = builder_.Find(location);
+  const CommitGroup* const group = FindInMemory(location);
   if (group == nullptr)
     return SlotOf(location).file->ReadAsync(location.offset, location.length, std::move(finish));
   executor_->Post(std::bind_front(

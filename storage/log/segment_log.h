@@ -140,6 +140,7 @@ class SegmentLog {
   void RunEarly(Done opened);
   void RunWaitersEarly(CommitGroup& group);
   void ReleaseRetired(SegmentNumber oldest);
+  const CommitGroup* FindInMemory(const Location& location) const;
   const Slot* FindSlot(SegmentNumber segment) const;
   const Slot& SlotOf(const Location& location) const;
   void FinishRead(uint64_t number, std::string_view bytes);

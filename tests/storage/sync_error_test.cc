@@ -38,6 +38,17 @@ TEST(SyncError, WritesThatWereWaitingGetItToo) {
   EXPECT_EQ(results[0], results[1]);
 }
 
+TEST(SyncError, TheRecordsOfAFailedWriteAreNotTakenForDamage) {
+  paxsim::IoErrors errors;
+  Machine machine(1);
+  ASSERT_TRUE(machine.Open().ok());
+  machine.RunAll();
+  machine.disk().set_io_errors(&errors);
+  errors.Arm(paxsim::IoCall::kWrite, 1);
+  EXPECT_FALSE(machine.WriteDurably(Chosen("a", 1, MakeValue(1, "a"))).ok());
+  EXPECT_EQ(machine.store().Load("a").status(), absl::OkStatus());
+}
+
 // 1. The sync of a write fails; the kernel drops the pages, the cache still shows them. 2. The
 // process restarts, believes the cache and reveals the write. 3. Power fails.
 TEST(SyncError, WhatRecoveryBelievedAfterAFailedSyncSurvivesPowerLoss) {
