@@ -104,7 +104,7 @@ bool ElementOverlay::Failed(const absl::Status& status) {
 }
 
 inline bool ElementOverlay::ContinueIf(bool may_continue) {
-  if (!may_continue && status_.ok()) Fail(absl::ResourceExhaustedError("the work was aborted"));
+  if (!may_continue && status_.ok()) Fail(absl::CancelledError("the work was aborted"));
   return may_continue;
 }
 

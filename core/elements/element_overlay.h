@@ -54,7 +54,7 @@ class ElementOverlay {
     if (base_ != nullptr) base_ = base;
   }
 
-  // All reads and writes call KeepWorking, and fail with ResourceExhausted if it returns false.
+  // All reads and writes call KeepWorking, and fail with Cancelled if it returns false.
   std::optional<std::string> Get(std::string_view name);
   void Put(std::string_view name, std::string value);
   void Delete(std::string_view name);

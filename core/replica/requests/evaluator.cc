@@ -172,7 +172,7 @@ bool Evaluator::RunOrAbort(Object& object, Op& op, std::vector<model::Reply>& re
     if (!CROSSES(kUnslicedCost, limit.exceeded())) return changes;
   }
   // An aborted command may have mistaken its failed reads for damage, so its error is replaced.
-  elements.Fail(absl::ResourceExhaustedError("the request takes too long to run at once"));
+  elements.Fail(absl::CancelledError("the request takes too long to run at once"));
   return changes;
 }
 
@@ -190,7 +190,16 @@ void Evaluator::Reset(Object& object) {
 }
 
 bool Evaluator::TookTooLong(const Object& object) {
-  return absl::IsResourceExhausted(object.decoded.elements.status());
+  return absl::IsCancelled(object.decoded.elements.status());
+}
+
+bool Evaluator::RefuseIfUnreadable(Object& object, OpPtr& op) {
+  const absl::Status& status = object.decoded.elements.status();
+  if (!absl::IsResourceExhausted(status)) return false;
+  DECISION(object.name, "cannot read the elements for {}: {}", op->request, status);
+  queue_->Refuse(std::move(op), Outcome::kRefused, "this node is short of open files or memory");
+  Reset(object);
+  return true;
 }
 
 Result Evaluator::Overtaken() {

@@ -43,6 +43,9 @@ class Evaluator {
   // Returns whether the last Run was aborted because of its cost or
   // ShardOptions::read_elements_max. The caller must then call Reset.
   static bool TookTooLong(const Object& object);
+  // If the last Run failed because the storage engine lacked a resource, such as a file descriptor,
+  // refuses `op`, calls Reset and returns true.
+  bool RefuseIfUnreadable(Object& object, OpPtr& op);
   // Undoes all changes to the decoded state. REQUIRES: Decode has succeeded for the same entry.
   void Reset(Object& object);
   // Sets `state.next`, which commands need, for the object's pending entry.

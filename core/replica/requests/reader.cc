@@ -158,6 +158,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       continue;
     }
     if (!object.decoded.elements.status().ok()) {
+      if (evaluator_->RefuseIfUnreadable(object, *op)) continue;
       put_back(op);
       return false;
     }

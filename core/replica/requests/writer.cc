@@ -164,7 +164,11 @@ void Writer::TryBatch(Object& object, std::vector<OpPtr> ops) {
     return Refuse(object, std::move(batch), Evaluator::TooMuchMade());
   }
   if (!object.decoded.elements.status().ok()) {
+    const bool is_refused =
+        !batch.ops.empty() && evaluator_->RefuseIfUnreadable(object, batch.ops.back());
+    if (is_refused) batch.ops.pop_back();
     queue_->PutBack(object, std::move(batch.ops));
+    if (is_refused) return queue_->Reschedule(object);
     return copier_->Replace(object, object.decoded.elements.status());
   }
   if (op != ops.end() && !is_full) SOMETIMES(kBatchCutByWindow);

@@ -180,6 +180,7 @@ std::string ReferenceEngine::ImportProgress(std::string_view object) const {
 absl::StatusOr<bool> ReferenceEngine::Get(std::string_view object, std::string_view name,
                                           std::string* value) const {
   ++gets_;
+  if (!next_get_.ok()) return std::exchange(next_get_, absl::OkStatus());
   const auto at = objects_.find(object);
   CHECK(at != objects_.end() && at->second.applied > EntryId());
   const auto element = at->second.elements.find(std::string(name));

@@ -85,6 +85,7 @@ class ReferenceEngine : public StorageEngine {
   void Flush(Done durable) override;
   EngineStats stats() const override;
   uint64_t gets() const { return gets_; }
+  void FailNextGet(absl::Status error) { next_get_ = std::move(error); }
 
  private:
   bool Is(EngineBug bug) const { return bug_ == bug; }
@@ -120,6 +121,7 @@ class ReferenceEngine : public StorageEngine {
   absl::Status error_;
   mutable uint64_t errors_given_ = 0;
   mutable uint64_t gets_ = 0;
+  mutable absl::Status next_get_;
   std::shared_ptr<char> alive_ = std::make_shared<char>();
 };
 

@@ -280,7 +280,7 @@ TEST(ElementOverlay, PausesBetweenElementsUntilItsTaskIsDropped) {
       for (int i = 1; i <= slices; ++i) EXPECT_EQ(task.RunSlice(), i < 4);
     }
     EXPECT_EQ(scanned, read);
-    EXPECT_EQ(absl::IsResourceExhausted(overlay.status()), read < 10);
+    EXPECT_EQ(absl::IsCancelled(overlay.status()), read < 10);
     EXPECT_EQ(overlay.Get("a").has_value(), read == 10) << "after that it reads nothing more";
   }
 }
@@ -292,7 +292,7 @@ TEST(ElementOverlay, ALargeElementCountsAsSeveral) {
   overlay.SetPace(10);
   WorkLimit limit(paxsim::Seconds(1));
   EXPECT_EQ(Scanned(overlay, "", "").size(), 1u);
-  EXPECT_TRUE(absl::IsResourceExhausted(overlay.status()));
+  EXPECT_TRUE(absl::IsCancelled(overlay.status()));
 }
 
 }  // namespace

@@ -64,6 +64,21 @@ TEST(Watching, ATransactionIsDoneOnlyIfTheKeysAreAsTheyWere) {
   EXPECT_FALSE(IsDoneAfter("{t}list", {"DEL {t}list", "RPUSH {t}list a b"}));
 }
 
+TEST(Watching, ATransactionIsRefusedIfItsWatchedKeyCannotBeRead) {
+  for (const char* const command : {"GET", "INCR"}) {
+    ServingReplica replica;
+    replica.AskAndExchange("MSET {t}a 1 {t}b 1");
+    Request transaction{
+        "t", {std::get<model::Command>(model::ParseCommand({command, "{t}b"}))}, {}};
+    transaction.unchanged.push_back({"{t}a", "an older content", EntryId(1)});
+    replica.engine.FailNextGet(absl::ResourceExhaustedError("too many open files"));
+    std::optional<Result> result;
+    replica.requests.Submit(std::move(transaction), [&](Result got) { result = std::move(got); });
+    EXPECT_EQ(replica.AskAndExchange("GET {t}b"), "\"1\"") << command;
+    EXPECT_EQ(result.value().outcome, Outcome::kRefused) << command;
+  }
+}
+
 TEST(Watching, DoesNotSeeTheConversionOfAHash) {
   ServingReplica replica;
   replica.data_format = model::kDataFormatOfLayouts - 1;
