@@ -13,9 +13,25 @@ constexpr Duration kHandshakeCredit = Milliseconds(10);
 
 }  // namespace
 
-void HandshakeQueue::Add(Work step) {
-  steps_.push_back(std::move(step));
+void HandshakeQueue::Add(const std::string& address, bool is_first, Work step) {
+  const auto [client, is_new] = steps_.try_emplace(address);
+  std::deque<Work>& steps = client->second;
+  steps.insert(is_first ? steps.end() : steps.begin(), std::move(step));
+  if (is_new) turns_.push_back(client);
   if (timer_ == TimerId()) ScheduleSlice();
+}
+
+Work HandshakeQueue::TakeNext() {
+  const auto client = turns_.front();
+  turns_.pop_front();
+  Work step = std::move(client->second.front());
+  client->second.pop_front();
+  if (client->second.empty()) {
+    steps_.erase(client);
+  } else {
+    turns_.push_back(client);
+  }
+  return step;
 }
 
 void HandshakeQueue::ScheduleSlice() {
@@ -28,9 +44,7 @@ void HandshakeQueue::RunSlice() {
   const Instant paid_before = std::max(paid_until_, began - kHandshakeCredit);
   const CostMeter meter;
   do {
-    Work step = std::move(steps_.front());
-    steps_.pop_front();
-    std::move(step)();
+    TakeNext()();
     // A real node measures the step, whose time depends on the node's private key. In the simulator
     // the clock stands still within an event, so the declared cost counts.
     paid_until_ = paid_before + std::max(clock_->Now() - began, meter.spent()) * 2;

@@ -47,6 +47,8 @@ class LoginBudget {
   // Returns how long the server must wait before it accepts another connection, because too many
   // recent ones have not logged in. Returns zero if a connection may be accepted now.
   Duration AcceptDelay(Instant now) const;
+  // Returns whether the next call of Enter would evict a connection.
+  bool WouldEvict() const { return places_.size() >= kPlaces && places_.begin()->second.open; }
   // Gives a new connection one of the kPlaces places for unauthenticated connections. Returns the
   // connection that must be evicted to make room, if any. REQUIRES: AcceptDelay is zero, and client
   // ids increase from call to call.

@@ -47,8 +47,10 @@ std::unique_ptr<Stream> WithClientTls(ServerCore& core, std::unique_ptr<Stream> 
                      ToString(client), reason, count);
     }
   };
-  return tls->AcceptClient(std::move(stream), core.executor, report,
-                           [&core](Work step) { core.handshakes->Add(std::move(step)); });
+  const auto schedule = [&core, address = stream->remote().address](bool is_first, Work step) {
+    core.handshakes->Add(address, is_first, std::move(step));
+  };
+  return tls->AcceptClient(std::move(stream), core.executor, report, schedule);
 }
 
 void StartConnection(ServerCore& core, uint64_t id, std::unique_ptr<Stream> stream) {
@@ -171,6 +173,8 @@ void Server::SetDeclarations(const DeclarationStatus& status) {
 }
 
 Duration Server::AcceptDelay() {
+  // A connection must not be evicted for a delay that the queue of handshakes has caused.
+  if (!first_.handshakes->empty() && shared_.login_budget.Lock()->WouldEvict()) return kAcceptRetry;
   return shared_.login_budget.Lock()->AcceptDelay(first_.clock->Now());
 }
 
@@ -184,10 +188,7 @@ void Server::Accept() {
     if (stream.ok()) {
       OnAccept(*std::move(stream));
       AcceptWaiting();
-      // New connections wait in the listen queue for the handshakes of earlier ones, which they
-      // would otherwise evict.
-      if (first_.handshakes->empty()) return Accept();
-      return first_.handshakes->Add([this] { Accept(); });
+      return Accept();
     }
     // The warning is rate-limited, because a persistent error recurs ten times a second.
     if (const Instant now = first_.clock->Now();
@@ -200,16 +201,12 @@ void Server::Accept() {
 }
 
 // Accepts a batch of waiting connections. On a busy node each iteration of the event loop is long,
-// so with one accept per iteration new clients would wait for minutes. The batch is smaller while
-// handshakes wait, because each further step of a handshake waits for one batch.
+// so with one accept per iteration new clients would wait for minutes.
 void Server::AcceptWaiting() {
   for (int i = 0; i < kAcceptedAtOnce && AcceptDelay() == Duration(); ++i) {
     std::unique_ptr<Stream> stream = listener_->TryAccept();
     if (stream == nullptr) return;
     OnAccept(std::move(stream));
-    if (i >= kAcceptedAtOnce.value() / 8 && !first_.handshakes->empty() &&
-        !first_.draining_since.has_value())
-      return;
   }
 }
 

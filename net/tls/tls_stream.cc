@@ -75,7 +75,10 @@ struct TlsStream::State : std::enable_shared_from_this<State> {
 
   // The completions run separately, so that their work does not count as part of the handshake.
   void ScheduleHandshake(size_t size) {
-    server.schedule_handshake([weak = weak_from_this(), size] {
+    const bool is_first = phase == Phase::kFirstByte;
+    // The client's time begins again when its first message is processed.
+    if (is_first) executor->Cancel(std::exchange(deadline, {}));
+    server.schedule_handshake(is_first, [weak = weak_from_this(), size] {
       const std::shared_ptr<State> self = weak.lock();
       if (self != nullptr && self->OnLowerRead(size)) self->DeliverLater();
     });

@@ -32,8 +32,8 @@ class TlsStream final : public Stream {
   // Called if the handshake fails for another reason than a lost connection. It must not destroy
   // the stream.
   using OnRefused = std::function<void(const std::string& reason)>;
-  // Runs its argument later, on the loop of the stream.
-  using Scheduler = std::function<void(Work)>;
+  // Runs a step of the handshake later, on the loop of the stream.
+  using Scheduler = std::function<void(bool is_first, Work step)>;
   struct ServerRole {
     // Called if the client's first byte begins a TLS handshake.
     std::function<std::unique_ptr<TlsSession>()> new_session;

@@ -58,7 +58,7 @@ TEST_F(ServerTest, APipelineOfLargeValuesIsPausedAndGetsAllReplies) {
   EXPECT_LT(most_ahead, 250u);
 }
 
-TEST(HandshakeQueueTest, AFloodTakesHalfOfTheTimeInShortSlices) {
+TEST(HandshakeQueueTest, AFloodTakesHalfOfTheTimeInShortSlicesAndLetsOtherAddressesPass) {
   paxsim::DeterminismHash hash;
   paxsim::EventQueue events(&hash);
   paxsim::SimClock clock(&events);
@@ -68,7 +68,7 @@ TEST(HandshakeQueueTest, AFloodTakesHalfOfTheTimeInShortSlices) {
   std::map<Instant, int> slices;
   int done = 0;
   for (int i = 0; i < 1000; ++i) {
-    queue.Add([&, i] {
+    queue.Add("10.0.0.1", /*is_first=*/true, [&, i] {
       EXPECT_EQ(done++, i);
       ++slices[clock.Now()];
       Spend(Milliseconds(1));
@@ -76,7 +76,12 @@ TEST(HandshakeQueueTest, AFloodTakesHalfOfTheTimeInShortSlices) {
   }
   events.RunUntil(Instant() + Seconds(11));
   EXPECT_NEAR(done, 500, 10);
+  queue.Add("10.0.0.1", /*is_first=*/false, [&, earlier = done] { EXPECT_EQ(done, earlier); });
+  int done_before_other = 1000;
+  queue.Add("10.0.0.2", /*is_first=*/true,
+            [&, earlier = done] { done_before_other = done - earlier; });
   events.RunUntil(Instant() + Seconds(12));
+  EXPECT_EQ(done_before_other, 0);
   EXPECT_TRUE(queue.empty());
   for (const auto& [at, steps] : slices) EXPECT_LE(steps, 6);
 }

@@ -103,7 +103,9 @@ TEST(LoginBudgetTest, OnlyALoginFreesAPlaceBeforeItsGraceIsOver) {
   const Instant start, later = start + LoginBudget::kGrace;
   uint64_t client = 0;
   while (client < LoginBudget::kPlaces) EXPECT_FALSE(budget.Enter({++client, 0}, start));
+  EXPECT_TRUE(budget.WouldEvict());
   budget.OnClosed(1);
+  EXPECT_FALSE(budget.WouldEvict());
   EXPECT_EQ(budget.AcceptDelay(start), LoginBudget::kGrace);
   budget.OnLoggedIn(2);
   EXPECT_EQ(budget.AcceptDelay(start), Duration());
