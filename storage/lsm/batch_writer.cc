@@ -92,7 +92,10 @@ void BatchWriter::Stage(std::string_view object, EntryId entry, ElementBatch& ba
 
 bool BatchWriter::ApplyStaged(std::string_view object, EntryId entry, const ElementBatch& batch) {
   const DirectoryEntry* before = core_->objects.Find(object);
-  auto& staged = static_cast<Staged&>(*batch.staged);
+  // The object may have been in another engine when the batch was staged.
+  auto* const own = dynamic_cast<Staged*>(batch.staged.get());
+  if (own == nullptr) return false;
+  Staged& staged = *own;
   if (staged.object != object || staged.before != ContentIdOf(before)) return false;
   core_->Rotate();
   core_->memtable = std::move(staged.memtable);

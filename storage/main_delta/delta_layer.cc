@@ -23,18 +23,20 @@ uint64_t BytesOf(std::string_view from, const DeltaLayer::Range& range) {
 
 void DeltaLayer::Apply(EntryId entry, const ElementBatch& batch) {
   if (batch.clear) DeleteRange({}, {}, entry);
-  for (const ElementOp& op : batch.ops) {
-    switch (op.kind) {
-      case ElementOp::Kind::kPut:
-        Put(op.name, op.value, entry);
-        break;
-      case ElementOp::Kind::kDelete:
-        Put(op.name, std::nullopt, entry);
-        break;
-      case ElementOp::Kind::kDeleteRange:
-        DeleteRange(op.name, op.value, entry);
-        break;
-    }
+  for (const ElementOp& op : batch.ops) ApplyOp(entry, op);
+}
+
+void DeltaLayer::ApplyOp(EntryId entry, const ElementOp& op) {
+  switch (op.kind) {
+    case ElementOp::Kind::kPut:
+      Put(op.name, op.value, entry);
+      break;
+    case ElementOp::Kind::kDelete:
+      Put(op.name, std::nullopt, entry);
+      break;
+    case ElementOp::Kind::kDeleteRange:
+      DeleteRange(op.name, op.value, entry);
+      break;
   }
 }
 

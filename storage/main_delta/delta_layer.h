@@ -38,6 +38,7 @@ class DeltaLayer {
   using Ranges = absl::btree_map<std::string, Range, std::less<>>;
 
   void Apply(EntryId entry, const ElementBatch& batch);
+  void ApplyOp(EntryId entry, const ElementOp& op);
   // Adds the changes of `newer`, which are later than those of this layer.
   void Absorb(const DeltaLayer& newer);
 

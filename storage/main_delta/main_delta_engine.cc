@@ -5,6 +5,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "core/base/check.h"
+#include "core/base/cost.h"
+#include "core/base/slices.h"
 #include "core/base/status_macros.h"
 #include "core/base/threshold.h"
 #include "storage/damaged_object.h"
@@ -14,6 +16,12 @@ namespace paxosstore::storage::main_delta {
 namespace {
 
 constexpr auto kReportedAtOnce = THRESHOLD(kDeltaOpenedObjects, size_t{1000});
+
+// A batch in the forms that the delta and the log need. Neither depends on the object's state.
+struct StagedLayer : StagedBatch {
+  DeltaLayer delta;
+  std::string encoded;
+};
 
 }  // namespace
 
@@ -49,6 +57,18 @@ absl::Status MainDeltaEngine::Apply(std::string_view object, EntryId entry,
   return absl::OkStatus();
 }
 
+void MainDeltaEngine::Stage(const std::string& /*object*/, EntryId entry, ElementBatch& batch) {
+  const auto staged = std::make_shared<StagedLayer>();
+  staged->delta.Apply(entry, {batch.clear, {}});
+  for (const ElementOp& op : batch.ops) {
+    staged->delta.ApplyOp(entry, op);
+    Spend(kElementWriteCost + kByteCost * (std::ssize(op.name) + std::ssize(op.value)));
+    if (!KeepWorking()) return;
+  }
+  staged->encoded = Encode(batch);
+  batch.staged = staged;
+}
+
 absl::Status MainDeltaEngine::Import(std::string_view object, const ElementBatch& piece,
                                      std::string_view progress) {
   RETURN_IF_ERROR(log_.error());
@@ -66,13 +86,15 @@ absl::Status MainDeltaEngine::Import(std::string_view object, const ElementBatch
 void MainDeltaEngine::Change(ObjectTable& table, LogRecord record, const ElementBatch& batch) {
   record.object = table.name;
   record.before = table.head;
-  record.batch = Encode(batch);
+  auto* const staged = dynamic_cast<StagedLayer*>(batch.staged.get());
+  record.batch = staged != nullptr ? std::move(staged->encoded) : Encode(batch);
   table.applied = record.entry;
   table.progress = record.progress;
   table.head = log_.Append(record);
-  ObjectTable::Layer& layer = table.Writable();
+  ObjectTable::Layer& layer =
+      staged != nullptr ? table.AddLayer(std::move(staged->delta)) : table.Writable();
   CHECK_EQ(layer.delta.use_count(), 1);  // a snapshot does not change
-  layer.delta->Apply(record.entry, batch);
+  if (staged == nullptr) layer.delta->Apply(record.entry, batch);
   if (layer.log_file == 0) layer.log_file = table.head.file;
   tables_.Reweigh(table);
   table.CheckInvariants();
@@ -82,7 +104,8 @@ void MainDeltaEngine::Change(ObjectTable& table, LogRecord record, const Element
     return op.kind == ElementOp::Kind::kDeleteRange;
   };
   merger_.QueueIfDue(table, /*new_ranges=*/std::ranges::any_of(batch.ops, is_range));
-  if (started_) merger_.Assist(bytes);
+  // The merger has had its turns between the slices of a staged batch.
+  if (started_ && staged == nullptr) merger_.Assist(bytes);
 }
 
 absl::Status MainDeltaEngine::Drop(std::string_view object) {

@@ -47,6 +47,7 @@ class MainDeltaEngine : public StorageEngine {
   EntryId Applied(std::string_view object) const override;
   [[nodiscard]] absl::Status Apply(std::string_view object, EntryId entry,
                                    const ElementBatch& batch) override;
+  void Stage(const std::string& object, EntryId entry, ElementBatch& batch) override;
   [[nodiscard]] absl::Status Drop(std::string_view object) override;
 
   [[nodiscard]] absl::StatusOr<bool> Get(std::string_view object, std::string_view name,

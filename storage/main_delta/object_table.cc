@@ -1,6 +1,7 @@
 #include "storage/main_delta/object_table.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/planted_bug.h"
 
@@ -8,6 +9,8 @@ namespace paxosstore::storage::main_delta {
 namespace {
 
 constexpr uint64_t kRecordBytes = 64;  // beside names, places and values, with some room
+// A layer with more elements is not combined with another one, because that would hold the thread.
+constexpr size_t kAbsorbedMax = 16 << 10;
 
 }  // namespace
 
@@ -39,10 +42,12 @@ uint64_t ObjectTable::unmerged_elements() const {
 ObjectTable::Layer& ObjectTable::Writable() {
   const bool mine = layers.size() > frozen &&
                     (layers.back().delta.use_count() == 1 || PLANTED_BUG(kSnapshotLayerWritten));
-  if (!mine) {
-    Tier();
-    layers.push_back({std::make_shared<DeltaLayer>(), 0});
-  }
+  return mine ? layers.back() : AddLayer({});
+}
+
+ObjectTable::Layer& ObjectTable::AddLayer(DeltaLayer delta) {
+  Tier();
+  layers.push_back({std::make_shared<DeltaLayer>(std::move(delta)), 0});
   return layers.back();
 }
 
@@ -53,6 +58,7 @@ void ObjectTable::Tier() {
     Layer& upper = layers[layers.size() - 1];
     Layer& lower = layers[layers.size() - 2];
     if (upper.delta->bytes() * 2 < lower.delta->bytes()) return;
+    if (upper.delta->points().size() > kAbsorbedMax) return;
     if (lower.delta.use_count() > 1) lower.delta = std::make_shared<DeltaLayer>(*lower.delta);
     lower.delta->Absorb(*upper.delta);
     layers.pop_back();

@@ -61,6 +61,8 @@ struct ObjectTable {
   uint64_t main_bytes() const { return main == nullptr ? 0 : main->bytes; }
   // The layer that may be changed. Adds one if there is none.
   Layer& Writable();
+  // Puts `delta` on top of all layers.
+  Layer& AddLayer(DeltaLayer delta);
   // Whether a part of the delta that is not being merged hides everything below it.
   bool Cleared() const;
   void CheckInvariants() const;

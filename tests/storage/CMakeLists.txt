@@ -17,5 +17,5 @@ paxosstore_test(storage_planted_bugs_test SOURCES planted_bugs_test.cc
   LIBRARIES storage_machine LABELS property storage)
 paxosstore_test(storage_posix_store_test SOURCES posix_store_test.cc
   LIBRARIES storage_machine storage_posix net_asio LABELS unit storage)
-paxosstore_test(engine_space_test SOURCES engine_space_test.cc removed_elements_test.cc
+paxosstore_test(engine_space_test SOURCES engine_space_test.cc removed_elements_test.cc staging_test.cc
   LIBRARIES engine_suite core_model storage_engines storage_bitcask storage_lsm storage_main_delta LABELS unit storage)

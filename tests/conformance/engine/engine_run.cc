@@ -135,6 +135,7 @@ void EngineRun::Apply(const EngineCommand& command) {
         whole ? Whole(truth.At(step.applied)) : Difference(now.imported, truth.At(step.applied));
   }
   step.epoch = now.applied > EntryId() ? now.epoch : step.applied;
+  if (command.c % 7 == 3) machine_.engine().Stage(name, step.applied, batch);
   const absl::Status applied = machine_.engine().Apply(name, step.applied, batch);
   if (Accepted(applied)) Advance(object, std::move(step));
   if (failure_.empty() && machine_.engine().Applied(name) != object.now().applied) {

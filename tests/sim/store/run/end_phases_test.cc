@@ -76,6 +76,18 @@ TEST_F(LoadPhase, AnExpensiveRequestNeitherStarvesNorHoldsTheThread) {
   }
 }
 
+// Bitcask applies a batch at once, so it keeps the bound only up to a size (its README.md).
+TEST_F(LoadPhase, NoEngineHoldsTheThreadForALargeRemoval) {
+  using enum storage::EngineKind;
+  scenario_.world.store.segment_bytes = 1 << 20;
+  for (const storage::EngineKind kind : {kLsm, kMainDelta, kBitcask}) {
+    scenario_.world.engines.otherwise = kind;
+    scenario_.load = {.expensive = LoadSpec::Expensive::kRemoval,
+                      .elements = kind == kBitcask ? 20'000u : ShortOrNightly(20'000u, 80'000u)};
+    EXPECT_EQ(FirstFailure(1), "") << ToString(kind);
+  }
+}
+
 TEST_F(LoadPhase, ThroughputSurvivesABurstAndASlowdown) {
   using enum LoadSpec::Burst;
   const uint32_t scale = ShortOrNightly(16, 1);

@@ -1,27 +1,32 @@
-// Tests batches that an LSM-tree prepares in slices before it applies them.
+// Tests batches that an engine prepares in slices before it applies them.
 #include <gtest/gtest.h>
 
 #include <string>
+#include <utility>
 
 #include "core/base/cost.h"
 #include "core/base/slices.h"
 #include "tests/conformance/engine/engine_machine.h"
 #include "tests/storage/lsm/lsm_fixture.h"
-#include "tests/storage/lsm/rot.h"
+#include "tests/storage/main_delta/fixture.h"
 
 namespace paxosstore {
 namespace {
 
-TEST(LsmStaging, ABatchAppearsAtOnceWhateverIsWrittenBetweenItsSlices) {
+ElementBatch BatchThatPuts(std::string name) {
+  return {false, {{ElementOp::Kind::kPut, std::move(name), "v"}}};
+}
+
+void ExpectBatchAppearsAtOnce(const EngineFixture& fixture) {
   for (const std::string written : {"other", "object"}) {
     SCOPED_TRACE(written);
-    EngineMachine machine(LsmFixture([](uint64_t) { return storage::LsmOptions(); }), 1);
+    EngineMachine machine(fixture, 1);
     ASSERT_TRUE(machine.Open().ok());
     const auto has = [&](std::string_view object, std::string_view name) {
       std::string value;
       return machine.engine().Get(object, name, &value).value();
     };
-    ASSERT_TRUE(machine.engine().Apply("object", EntryId(1), PutOne("a1", "v")).ok());
+    ASSERT_TRUE(machine.engine().Apply("object", EntryId(1), BatchThatPuts("a1")).ok());
     ElementBatch batch{false, {{ElementOp::Kind::kDeleteRange, "a", "b"}}};
     for (int i = 0; i < 5000; ++i)
       batch.ops.push_back({ElementOp::Kind::kPut, "n" + std::to_string(i), "v"});
@@ -29,7 +34,7 @@ TEST(LsmStaging, ABatchAppearsAtOnceWhateverIsWrittenBetweenItsSlices) {
     const CostMeter meter;
     ASSERT_TRUE(task.RunSlice());
     EXPECT_LT(meter.spent(), Milliseconds(2));
-    ASSERT_TRUE(machine.engine().Apply(written, EntryId(2), PutOne("a2", "v")).ok());
+    ASSERT_TRUE(machine.engine().Apply(written, EntryId(2), BatchThatPuts("a2")).ok());
     while (task.RunSlice()) EXPECT_FALSE(has("object", "n0"));
     ASSERT_NE(batch.staged, nullptr);
     ASSERT_TRUE(machine.engine().Apply("object", EntryId(3), batch).ok());
@@ -42,6 +47,14 @@ TEST(LsmStaging, ABatchAppearsAtOnceWhateverIsWrittenBetweenItsSlices) {
       ASSERT_TRUE(machine.Open().ok());
     }
   }
+}
+
+TEST(LsmStaging, ABatchAppearsAtOnceWhateverIsWrittenBetweenItsSlices) {
+  ExpectBatchAppearsAtOnce(LsmFixture([](uint64_t) { return storage::LsmOptions(); }));
+}
+
+TEST(MainDeltaStaging, ABatchAppearsAtOnceWhateverIsWrittenBetweenItsSlices) {
+  ExpectBatchAppearsAtOnce(storage::MainDeltaFixture(storage::MainDeltaOptions()));
 }
 
 }  // namespace
