@@ -1,5 +1,6 @@
 #include "storage/bitcask/record_writer.h"
 
+#include "core/base/cost.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore::storage::bitcask {
@@ -21,7 +22,9 @@ void FoldRange(const Object& object, const std::string& from, const std::string&
   const auto& names = object.index->names();
   auto at = folded.clear ? names.end() : names.From(from);
   for (; at != names.end() && inside((*at)->name()); ++at) {
-    if ((*at)->state().live) folded.points[(*at)->name()] = nullptr;
+    if (!(*at)->state().live) continue;
+    Spend(kElementWriteCost);
+    folded.points[(*at)->name()] = nullptr;
   }
   for (auto point = folded.points.lower_bound(from);
        point != folded.points.end() && inside(point->first); ++point) {
