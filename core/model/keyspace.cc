@@ -184,10 +184,7 @@ KeyEntry& Keyspace::Create(std::string_view key, KeyType type) {
   KeyEntry& entry = Fresh(key);
   entry.type = type;
   entry.collection = ++state_.last_collection;
-  // A simulated run that tests conversions makes every other hash as version 1.0 would.
-  const bool is_old = IS_LOWERED(kConvertedFields) && entry.collection % 2 == 1;
-  if (type == KeyType::kHash && !is_old && EnableLayouts(state_))
-    entry.layout = KeyLayout::kScattered;
+  if (type == KeyType::kHash && EnableLayouts(state_)) entry.layout = KeyLayout::kScattered;
   return MarkWritten(state_, elements_, object_, key, entry);
 }
 

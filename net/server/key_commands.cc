@@ -208,9 +208,7 @@ OptionalReply HashScan(ServerCall& call) {
   const model::CursorOptions options = model::ParseCursorOptions(call.argv, 3, error);
   if (error.has_value()) return error;
   if (!call.core.backend->QuorumReachable(call.ObjectOf(call.argv[1]))) return ClusterDownError();
-  // A simulated run that tests growing pages scans as a node does during an upgrade.
-  if (call.core.node.data_formats.now >= model::kDataFormatOfLayouts &&
-      !IS_LOWERED(kScanReadNames)) {
+  if (call.core.node.data_formats.now >= model::kDataFormatOfLayouts) {
     Request request;
     request.object = call.ObjectOf(call.argv[1]);
     request.commands.push_back(model::FieldsPage(call.argv[1], *from, options.count));

@@ -126,9 +126,15 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
 void DrawLayoutsRun(RandomStream& random, Scenario* scenario) {
   scenario->thresholds["ConvertedFields"] = 1;
   scenario->thresholds["FirstChunkBits"] = 2;
+  // Keys get the old layouts until node 1 is upgraded.
+  scenario->world.old_data_format = 14;
+  scenario->events.push_back(
+      {.at = Instant() + random.Between(Milliseconds(200), Milliseconds(600)),
+       .kind = faults::kExchangeBuild,
+       .node = NodeId(1)});
   WorkloadSpec& workload = scenario->workload;
   workload = {.clients = 5,
-              .objects = 4,
+              .objects = 4u << random.Below(3),
               .tagged_of_ten = 1,
               .mix = {{"hset", 12}, {"append", 8}, {"hrandfield", 3}, {"get", 3}},
               .think = Milliseconds(4 << random.Below(3))};

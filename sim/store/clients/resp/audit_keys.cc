@@ -82,12 +82,14 @@ void CheckPagesOfHashScan(Auditor& audit) {
   const size_t count = size_t{1} << 2 * audit.random.Below(3);
   const size_t calls =
       RequireListing(audit, {"HSCAN", write[1], "0", "COUNT", StrCat(count)}, fields);
-  // During an upgrade, a large hash takes 16 calls. A short field counts as 64 to 128 bytes of a
-  // page.
-  const size_t wanted = std::max(count, IS_LOWERED(kScanReadNames) ? fields.size() / 16 : 1);
+  // Before data format 15, a large hash takes 16 calls. A short field counts as 64 to 128 bytes of
+  // a page.
+  const bool may_grow = IS_LOWERED(kScanReadNames) && !audit.settings.is_upgraded;
+  const size_t most = std::max(count, may_grow ? fields.size() / 16 : 1);
+  const size_t least = may_grow && audit.Info("server")["data_format"] < 15 ? most : count;
   const size_t bytes = THRESHOLD(kScanPageBytes, SIZE_MAX);
-  audit.Require(calls >= fields.size() / std::min(wanted, bytes / 64) &&
-                    calls <= fields.size() / std::min(wanted, bytes / 128) + 1,
+  audit.Require(calls >= fields.size() / std::min(most, bytes / 64) &&
+                    calls <= fields.size() / std::min(least, bytes / 128) + 1,
                 StrCat("HSCAN of 48 fields with COUNT ", count, " not to take ", calls, " calls"));
 }
 
