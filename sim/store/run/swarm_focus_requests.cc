@@ -43,6 +43,11 @@ uint32_t WeightInLongTransactions(const CommandForm& form) {
   return std::max(form.weight, 10u);
 }
 
+void SliceAllWrites(Scenario* scenario) {
+  scenario->thresholds["UnslicedCost"] = 1'000;
+  scenario->thresholds["SliceCost"] = 4'000;
+}
+
 }  // namespace
 
 // Blocked requests wait for rare writes. Either nothing fails, or two nodes are cut off for long.
@@ -111,8 +116,10 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
   workload.sizes = {.elements = 96, .keys_per_tag = 4, .time_to_live = Milliseconds(200)};
   workload.use.pipelines = workload.use.transactions = {1, 4};
   if (random.Below(2) == 0) {
-    // Writes run in slices too, and other replicas choose entries between the slices.
-    scenario->thresholds["UnslicedCost"] = scenario->thresholds["SliceCost"] = 4'000;
+    SliceAllWrites(scenario);
+    // Replicas that do not delegate their writes choose entries between each other's slices.
+    if (random.Below(4) != 0) scenario->world.old_data_format = 14;
+    workload.mix.push_back({"eval/hset", 6});
     workload.think = Milliseconds(4);
   }
   if (random.Below(3) != 0) return;
@@ -126,6 +133,7 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
 void DrawLayoutsRun(RandomStream& random, Scenario* scenario) {
   scenario->thresholds["ConvertedFields"] = 1;
   scenario->thresholds["FirstChunkBits"] = 2;
+  if (random.Below(3) == 0) SliceAllWrites(scenario);
   // Keys get the old layouts until node 1 is upgraded.
   scenario->world.old_data_format = 14;
   scenario->events.push_back(
