@@ -206,7 +206,10 @@ void AuditRequestMemory(Auditor& audit) {
     const auto watches_string = [](const Query& one) {
       return one.words == Words{"WATCH", "{m}a"};
     };
-    if (IS_LOWERED(kFirstChunkBits) && std::ranges::any_of(queries, watches_string)) continue;
+    if (audit.client.tally("statistics and limits are exact: the memory of a request")
+            .ExemptIf(IS_LOWERED(kFirstChunkBits) && std::ranges::any_of(queries, watches_string),
+                      "the watched string is stored in chunks"))
+      continue;
     const std::string shown = Shown(queries.back());
     queries.insert(queries.begin(), {{"DEL", "{m}a", "{m}l"}});
     queries.push_back({{"DUMP", "{m}a"}});

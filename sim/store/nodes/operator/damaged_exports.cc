@@ -54,6 +54,9 @@ class ExportTrial {
 
   // Returns false if the outcome of a write is not known.
   bool Write(StoreClient& client) {
+    // The damage looks for the bytes of a value, so a string must not be split into chunks.
+    const bool pads_strings = !TallyOfExports(cluster_).ExemptIf(
+        IS_LOWERED(kFirstChunkBits), "padded strings would be stored in chunks");
     if (client.Do({"SET", kString, kStringValue}).value_or(model::Reply::Null()) !=
         model::Reply::Ok())
       return false;
@@ -62,7 +65,8 @@ class ExportTrial {
       // The engines get time to store the elements, after which the log does not keep them.
       if (round % 3 == 2) desk_.Sleep(random_.Between({}, Milliseconds(600)));
       for (size_t object = 0; object < std::size(kObjects); ++object) {
-        const absl::StatusOr<model::Reply> reply = client.DoAll(NextWrites(object, round));
+        const absl::StatusOr<model::Reply> reply =
+            client.DoAll(NextWrites(object, round, /*pads=*/object != kTag || pads_strings));
         if (!reply.ok() || reply->items.empty() ||
             std::ranges::count(reply->items, model::Reply::Kind::kError, &model::Reply::kind) > 0)
           return false;
@@ -212,13 +216,12 @@ class ExportTrial {
   };
 
   // Returns commands that add an element, and sometimes remove the oldest one.
-  std::vector<StoreClient::Words> NextWrites(size_t object, int round) {
+  std::vector<StoreClient::Words> NextWrites(size_t object, int round, bool pads) {
     const std::string key = kObjects[object];
     const std::string name = absl::StrCat("{", key, "}", random_.Below(10), round);
     std::string value = absl::StrCat("<export:", object, ":", round, ">");
     elements_.push_back({object, name, value, round});
-    // The damage looks for the bytes of a value, so a string must not be split into chunks.
-    if (object != kTag || !IS_LOWERED(kFirstChunkBits)) value.append(random_.Below(200), '.');
+    if (pads) value.append(random_.Below(200), '.');
     Element& oldest = *std::ranges::find_if(elements_, [&](const Element& one) {
       return one.object == object && one.removed == kRounds;
     });
