@@ -158,6 +158,18 @@ TEST(Writer, DeletionsDoNotCountAgainstTheSizeLimit) {
   EXPECT_EQ(replica.AskAndExchange("SCARD k"), "(integer) 10");
 }
 
+TEST(Writer, OnlyARemovalThatListsTooManyNamesHasToBeSplit) {
+  ServingReplica replica{ShardOptions()};
+  std::string members;
+  for (int i = 0; i < 9; ++i) {
+    const std::string member = " " + std::to_string(i) + std::string(8 << 20, 'x');
+    ASSERT_EQ(replica.AskAndExchange("SADD k" + member), "(integer) 1");
+    if (i > 0) members += member;
+  }
+  EXPECT_EQ(replica.AskAndExchange("SREM k" + members), "refused");
+  EXPECT_EQ(replica.AskAndExchange("SREM k" + members.substr(members.size() / 2)), "(integer) 4");
+}
+
 TEST(Writer, AReplicaThatIsBehindRefusesNothingAsTooLarge) {
   ShardOptions options;
   options.object_bytes_max = 200;
