@@ -25,6 +25,14 @@ int64_t Length(lua_State* state) {
   return static_cast<int64_t>(lua_objlen(state, 1));
 }
 
+// Returns whether the table in the first argument has an element at `index`.
+bool HasElement(lua_State* state, int64_t index) {
+  lua_rawgeti(state, 1, static_cast<int>(index));
+  const bool has = !lua_isnil(state, -1);
+  lua_pop(state, 1);
+  return has;
+}
+
 // Returns an optional integer argument, truncated to an int as the library does.
 int64_t IntAt(lua_State* state, int index, int64_t otherwise) {
   return static_cast<int>(luaL_optinteger(state, index, otherwise));
@@ -56,9 +64,14 @@ void BeforeSort(lua_State* state) {
              2 * length * static_cast<int64_t>(std::bit_width(static_cast<uint64_t>(length))));
 }
 
+// The whole range counts against the work limit. But the call fails at the first missing element,
+// so the rest of the range takes no time.
 void BeforeConcat(lua_State* state) {
-  const int64_t length = Length(state);
-  ChargeWork(state, IntAt(state, 4, length) - IntAt(state, 3, 1));
+  const int64_t length = Length(state), first = IntAt(state, 3, 1), last = IntAt(state, 4, length);
+  int64_t end = first;
+  while (end < last && HasElement(state, end)) ++end;
+  if (end < last) LuaState::Of(state).Forfeit(static_cast<uint64_t>(last - end));
+  ChargeWork(state, end - first);
 }
 
 void BeforeEachPlace(lua_State* state) { ChargeWork(state, Length(state)); }

@@ -45,6 +45,12 @@ class LuaState {
     work_ += work;
     if (work_ > check_at_) Check(state);
   }
+  // Adds `work` units to the script's total without declaring a cost, because that work is not
+  // done.
+  void Forfeit(uint64_t work) {
+    work_ += work;
+    spent_work_ += work;
+  }
   // Declares the cost (core/base/cost.h) of the work since the last call.
   void SpendWork();
   bool exhausted() const { return work_ > kWorkMax; }

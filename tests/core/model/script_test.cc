@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <malloc.h>
 
+#include "core/base/cost.h"
 #include "core/model/attached_messages.h"
 #include "core/model/key_table.h"
 #include "core/model/reply.h"
@@ -36,6 +37,13 @@ TEST(ScriptTest, EndsWhenItTakesTooLong) {
         "local function f(d) for i = 1, d do coroutine.wrap(f)(d - 1) end end f(30)"}) {
     EXPECT_THAT(ErrorOf(source), HasSubstr("the script takes too long")) << source;
   }
+}
+
+TEST(ScriptTest, AConcatenationThatFailsAtOnceCostsLittle) {
+  const CostMeter meter;
+  EXPECT_THAT(ErrorOf("table.concat({}, '', 1, 4e7)"), HasSubstr("invalid value"));
+  EXPECT_THAT(ErrorOf("table.concat({}, '', 1, 6e7)"), HasSubstr("the script takes too long"));
+  EXPECT_LT(meter.spent(), paxsim::Milliseconds(5));
 }
 
 // The first two have crashed a node. So has an error in a metamethod after the script had ended.
