@@ -73,6 +73,24 @@ TEST_F(ProbesTest, NoRequestTriesASilentReplicaUntilItIsHeard) {
   EXPECT_EQ(Writer(), order_[0]);
 }
 
+TEST_F(ProbesTest, NoRequestTriesAPausedReplicaThatWasNeverMeasured) {
+  Start();
+  network_.unconnected = {order_[0]};
+  ASSERT_EQ(Writer(), order_[1]);  // The answer has a version, so later writes can be repeated.
+  network_.unconnected.clear();
+  ASSERT_EQ(Write().first, order_[0]);
+  while (network_.asked.empty() && !answer_.has_value()) Run(Milliseconds(1));
+  ASSERT_EQ(network_.asked.size(), 1u);
+  network_.Answer(Next(), Done(2));
+  for (int i = 0; i < 10; ++i) {
+    Run(Milliseconds(500));
+    ASSERT_EQ(Writer(), order_[1]);
+  }
+  Live(Milliseconds(1));
+  Run(Seconds(1));
+  EXPECT_EQ(Writer(), order_[0]);
+}
+
 TEST_F(ProbesTest, APauseDoesNotPutOffTheNextFailover) {
   ExpectFailover();
   Run(Milliseconds(100));
