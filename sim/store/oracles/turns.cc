@@ -148,7 +148,7 @@ class TurnsRules final : public Oracle {
       if (query->request.delegated) {
         Replica& replica = objects_[query->request.object].replicas[hop.from];
         replica.has_claimed = true;
-        return replica.claim.reset();
+        return ExemptClaim(replica, "the replica has delegated its writes");
       }
       std::erase_if(
           objects_[query->request.object].replicas[hop.from].writes,
@@ -162,7 +162,8 @@ class TurnsRules final : public Oracle {
       Replica& replica = object.replicas[hop.from];
       replica.has_claimed = true;
       // A claim since entry 0 reports that its sender is evaluating a long write.
-      if (paxos->claim->since == EntryId()) return replica.claim.reset();
+      if (paxos->claim->since == EntryId())
+        return ExemptClaim(replica, "the replica evaluates a long write");
       if (!replica.claim.has_value()) replica.claim = {paxos->claim->since, Now()};
       return;
     }
@@ -219,6 +220,12 @@ class TurnsRules final : public Oracle {
     if (objects_.at(object).has_elements) return "the replica may be copying the key's elements";
     if (HasSmallBacklog(settings_)) return "the replica's backlog may be half full";
     return FindDisturbance(node, object, since);
+  }
+
+  // Exempts the replica's open claim from rule 3, because it has a reason to propose nothing.
+  void ExemptClaim(Replica& replica, Exemption reason) {
+    tally("oldest claim").ExemptIf(replica.claim.has_value(), reason);
+    replica.claim.reset();
   }
 
   // Checks rule 3. Before it proposes, the claimant may have to learn the last entry, finish a read
