@@ -99,6 +99,8 @@ struct Batch {
   uint64_t made = 0;
   // The size in bytes of the proposed value.
   uint64_t bytes = 0;
+  // True if the entry does not execute its only request, but rules out that any attempt of it does.
+  bool cancels = false;
 };
 
 }  // namespace paxosstore

@@ -143,7 +143,8 @@ void DelegatedRequests::AssignIds(const Object& object, const std::vector<Op*>& 
     CHECK(!id.first);  // The request may have several attempts from now on.
     if (!LacksId(*op)) continue;
     while (in_use.contains(ClientId(client))) ++client;
-    id = {ClientId(client++), ++last_sequence_, known};
+    last_sequence_ += 2;  // Writer::ProposeCancellation uses the odd numbers.
+    id = {ClientId(client++), last_sequence_, known};
   }
 }
 

@@ -259,6 +259,11 @@ void Delegation::OnTimer(const std::string& name) {
   queue_->Reschedule(*object);
 }
 
+void Delegation::OnCancelled(Object& object) {
+  DelegatedRequests::CountFailure(*object.requests.queued.front(), /*is_final=*/true);
+  requests_.Restore(object, /*index=*/0);
+}
+
 void Delegation::Close(const std::string& name) {
   const auto round = rounds_.extract(name);
   if (round.empty()) return;

@@ -49,6 +49,9 @@ class Delegation {
   // Call this when a contended object has a newer chosen entry. Returns true if the owner takes
   // care of the queued writes, so that this replica need not claim an entry for them.
   bool OnChosen(Object& object);
+  // Call this when a chosen entry has cancelled the merged request at the front of the object's
+  // queue. Replaces it with its parts, which this replica then proposes itself.
+  void OnCancelled(Object& object);
   // Stops waiting for the owner's answers about the object, if any are open.
   void Close(const std::string& name);
 

@@ -268,7 +268,7 @@ void Writer::Propose(Object& object, Batch batch) {
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     batch.ops[i]->proposed = true;
     batch.ops[i]->proposed_at = core_->TimeOfTurn();
-    if (ShardObserver* const observer = core_->seam.observer) {
+    if (ShardObserver* const observer = core_->seam.observer; observer && !batch.cancels) {
       observer->OnProposing(*value, batch.ops[i]->request, batch.replies[i]);
     }
     if (PLANTED_BUG(kAnsweredWhenProposed)) AnswerEarly(*queue_, batch, i);
@@ -338,6 +338,8 @@ void Writer::Refuse(Object& object, Batch batch, Result refusal) {
   if (batch.ops.size() > 1) {
     queue_->PutBack(object, std::move(batch.ops));
   } else if (RULE(too_large == Op::TooLarge::kOnNewestState, kRefusedOnOldState)) {
+    if (batch.ops[0]->merged && !batch.cancels)
+      return ProposeCancellation(object, std::move(batch));
     DECISION(object.name, "refuses {} as too large on entry {} (confirmed as the newest: {})",
              batch.ops[0]->request, object.log().chosen(),
              too_large == Op::TooLarge::kOnNewestState);
@@ -347,6 +349,22 @@ void Writer::Refuse(Object& object, Batch batch, Result refusal) {
     return reader_->Start(object, std::move(batch.ops));
   }
   if (object.HasQueued()) StartNext(object);
+}
+
+// Handles a merged request that is too large. Its parts may fit one by one, but cannot be separated
+// while a late copy of the whole may take effect at the former owner. So this proposes an entry
+// that changes no data, and records a higher sequence number for the request's client id.
+void Writer::ProposeCancellation(Object& object, Batch batch) {
+  const Request& request = batch.ops[0]->request;
+  DECISION(object.name, "cancels {} in entry {}, to run its parts separately", request,
+           batch.entry);
+  evaluator_->Reset(object);
+  Evaluator::DescribeNextEntry(*core_, object, object.decoded.state);
+  object.decoded.window.RememberClient(
+      {request.id.client, request.id.sequence + 1, batch.entry, model::EncodeReplies({})},
+      batch.window);
+  batch.cancels = true;
+  Propose(object, std::move(batch));
 }
 
 bool Writer::Settle(Object& object) {
@@ -370,6 +388,11 @@ bool Writer::Settle(Object& object) {
     if (PLANTED_BUG(kEvaluatedOnLostState)) object.decoded.state = *std::move(lost);
     queue_->PutBack(object, std::move(batch.ops));
     return false;
+  }
+  if (batch.cancels && batch.ops[0]->done != nullptr) {
+    queue_->PutBack(object, std::move(batch.ops));
+    delegation_->OnCancelled(object);
+    return true;
   }
   for (size_t i = 0; i < batch.ops.size(); ++i) {
     Op& op = *batch.ops[i];

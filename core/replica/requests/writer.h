@@ -51,6 +51,7 @@ class Writer {
   bool TooLarge(const Object& object, const Batch& batch, const Value& value) const;
   void RefuseTooLarge(Object& object, Batch batch);
   void Refuse(Object& object, Batch batch, Result refusal);
+  void ProposeCancellation(Object& object, Batch batch);
   bool Won(Object& object, const Batch& batch);
 
   ShardCore* core_;

@@ -18,7 +18,7 @@ struct DelegatingReplica final : ServingReplica, OwnerLink {
     ResultFn done;
   };
 
-  DelegatingReplica() {
+  explicit DelegatingReplica(const ShardOptions& settings = {}) : ServingReplica(settings) {
     core.seam.owner_link = this;
     AskAndExchange("SET k 0");
     first = &Ask("INCR k");
@@ -129,6 +129,26 @@ TEST(Delegation, AWriteThatTheOwnerMayExecuteIsNotRefused) {
   }
   EXPECT_EQ(*replica.first, "unknown");
   EXPECT_EQ(unsent, "refused");
+}
+
+TEST(Delegation, AnOversizedWriteThatIsTakenBackFailsAlone) {
+  ShardOptions settings;
+  settings.object_bytes_max = 4096;
+  DelegatingReplica replica(settings);
+  const auto& before = replica.Send(1, "INCR k");
+  const auto& large = replica.Send(2, "APPEND k " + std::string(5000, 'v'));
+  const auto& after = replica.Send(3, "INCR k");
+  replica.Reply(Outcome::kOk);
+  const Request merged = replica.calls.at(1).request;
+  ASSERT_EQ(merged.commands.size(), 3u);
+  replica.Run(Milliseconds(30));
+  replica.Exchange();
+  EXPECT_EQ(before.value().replies, std::vector{model::Reply::Integer(1)});
+  EXPECT_EQ(large.value().outcome, Outcome::kRefused);
+  EXPECT_EQ(after.value().replies, std::vector{model::Reply::Integer(2)});
+  replica.AskAndExchange("INCR k", merged.id);
+  EXPECT_EQ(replica.AskAndExchange("GET k"), "\"2\"") << "the cancelled id has taken effect";
+  EXPECT_EQ(replica.requests.queue.size(), 0u);
 }
 
 TEST(Delegation, ADelegatedRequestIsNotPassedOn) {
