@@ -104,8 +104,9 @@ void Fairness::Receive(NodeId from, const std::string& name, const EntryClaim& c
   const Duration round_trip =
       std::max(members_->health.RoundTrip(object->log().group()),
                members_->health.detector.RoundTrip(from, overdue).value_or(Duration()));
+  const Duration syncs = members_->health.DiskDelay(object->log().group()) * 2;
   const Duration under_way =
-      MUTATE(kClaimIgnoresDistance, TimeForWinner(core_->options, round_trip), Duration());
+      MUTATE(kClaimIgnoresDistance, TimeForWinner(core_->options, round_trip + syncs), Duration());
   const Duration most = claim.since == EntryId() ? kBusyPauseMost : PauseMax();
   const Duration pause = std::min(Microseconds(claim.pause_us), most) + under_way;
   const Instant until = core_->Now() + pause;

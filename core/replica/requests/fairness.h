@@ -11,7 +11,7 @@
 // waited. An unsuccessful claim is repeated with twice the duration, and the gap between claims is
 // twice their duration. So a replica that cannot use its claims blocks the others for at most a
 // third of the time. If the claimant or a majority is far away, each claim lasts two round trips
-// longer.
+// longer. If the disks of a majority are slow, it lasts four syncs longer.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_FAIRNESS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_FAIRNESS_H_
 
