@@ -125,6 +125,11 @@ TEST_F(LoadPhase, FindsALongWriteThatStarves) {
   ExpectFailsOnlyWith("LongWriteStarves", kNoStarvationName);
 }
 
+TEST_F(LoadPhase, FindsThroughputThatIsLostToResends) {
+  scenario_.load = {.burst = LoadSpec::Burst::kHashes, .slowness = 160, .in_flight = 32};
+  ExpectFailsOnlyWith("ResendsIgnoreLoad", kOverloadName);
+}
+
 // Requests time out first. If the run continues, resends keep the nodes busy after the burst.
 TEST_F(LoadPhase, FindsACollapseByResends) {
   scenario_.load = {.burst = LoadSpec::Burst::kHashes, .slowness = 160, .in_flight = 128};
