@@ -34,6 +34,8 @@ namespace {
 struct WaitSummary {
   // The longest time for which the request waited while no message showed progress on its object.
   Duration idle;
+  // The most syncs for which a record of the object has waited in a log while the request was open.
+  int64_t syncs_awaited = 0;
   // The number of open requests in the cluster at the start or at the end of this request,
   // whichever is larger.
   size_t crowd = 0;
@@ -69,6 +71,9 @@ class Waits {
   void Drop(uint64_t ticket);
   // Reports a sent message, which may show progress for the requests on its object.
   void OnSend(NodeId from, const Message& message, Instant now);
+  // Report that `node` has begun to write a promise or vote, and that a record has become durable.
+  void OnWrite(NodeId node, const std::string& object);
+  void OnDurable(NodeId node, const std::string& object, bool is_vote, Instant now);
   // The number of open requests in the cluster.
   size_t open() const { return waits_.size(); }
   // Returns the last time that any node asked for a further piece of a large transfer (an answer or
@@ -87,6 +92,10 @@ class Waits {
     uint32_t overtaken = 0;
     WaitSummary summary;
   };
+  struct Log {
+    int64_t syncs = 0;
+    Instant synced_at;
+  };
   struct Activity {
     std::vector<Wait*> open;
     // The ballots that proposers have sent for the object's last few entries.
@@ -96,6 +105,8 @@ class Waits {
     Instant exempt_until;
     // The round of each node's last read query, and when it was first sent.
     std::map<NodeId, std::pair<uint64_t, Instant>> reads;
+    // Each node's Log::syncs when it last began to write a promise or vote for the object.
+    std::map<NodeId, int64_t> written_after;
     std::optional<Instant> repeated_at;
   };
 
@@ -118,6 +129,7 @@ class Waits {
   absl::node_hash_map<std::string, Activity> objects_;
   // The open requests, by the ticket that Begin has returned.
   std::map<uint64_t, Wait> waits_;
+  std::map<NodeId, Log> logs_;
   uint64_t last_ticket_ = 0;
   Instant last_piece_at_;
 };
@@ -172,6 +184,21 @@ void Waits::OnSend(NodeId from, const Message& message, Instant now) {
   } else if (const auto* bundle = std::get_if<ReadBundle>(&message.body)) {
     for (const ReadQuery& one : bundle->queries) OnRead(from, one, now);
   }
+}
+
+void Waits::OnWrite(NodeId node, const std::string& name) {
+  if (const auto object = objects_.find(name); object != objects_.end())
+    object->second.written_after[node] = logs_[node].syncs;
+}
+
+void Waits::OnDurable(NodeId node, const std::string& name, bool is_vote, Instant now) {
+  Log& log = logs_[node];
+  if (std::exchange(log.synced_at, now) != now) ++log.syncs;
+  const auto object = is_vote ? objects_.find(name) : objects_.end();
+  if (object == objects_.end() || !object->second.written_after.contains(node)) return;
+  const int64_t syncs = log.syncs - object->second.written_after[node];
+  for (Wait* wait : object->second.open)
+    wait->summary.syncs_awaited = std::max(wait->summary.syncs_awaited, syncs);
 }
 
 void Waits::OnRead(NodeId from, const ReadQuery& query, Instant now) {
@@ -276,6 +303,13 @@ class NoGap final : public Oracle {
   // A change of members does not justify a gap.
   void OnMembers(NodeId, ShardId shard, const Configuration& members) override;
   void OnSend(const Hop& hop, const Message& message) override;
+  void OnState(NodeId node, const ObjectTrack& object, EntryId, const AcceptorState&) override {
+    waits_.OnWrite(node, object.name);
+  }
+  void OnDurable(NodeId node, const ObjectTrack& object, const EntryRecord& record) override {
+    using enum EntryRecord::Kind;
+    waits_.OnDurable(node, object.name, record.kind == kPromise || record.kind == kAccept, Now());
+  }
   void OnRequest(const ServedCall& call, const Request& request) override;
   void OnResult(const ServedCall& call, const Result& result) override;
   void OnServing(ObservedReplica& self) override { NoteDataFormat(self); }
@@ -778,6 +812,9 @@ Exemption Answers::FindReasonToIdle(const Asked& asked, const WaitSummary& wait,
   }
   if (const Exemption disturbance = FindDisturbance(asked)) return disturbance;
   if (no_gap_->congested_until_ > asked.at) return "much data waits in a connection";
+  // A write passes three logs in sequence, and each may have a queue of small commit groups.
+  const Duration in_log = no_gap_->bounds_.timing.sync * wait.syncs_awaited;
+  if (in_log * 3 >= wait.idle && wait.syncs_awaited >= 16) return "many records wait in a log";
   const bool all_serve =
       WereAllSettled(asked) || (back == replicas && no_gap_->turned_away_at_ < asked.at);
   // After a change of members, the replica that has failed may be a former member.
