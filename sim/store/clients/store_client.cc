@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "absl/strings/match.h"
 #include "core/base/check.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
@@ -33,6 +34,22 @@ bool MayMakeHashOrLargeString(const Operation& operation) {
 
 // The exception that unwinds the fiber of a client.
 struct ClientEnded {};
+
+// Removes the replies to SET with EXAT or PXAT, because they prove no write. If the time has passed
+// and the key is missing, the command answers OK and does nothing.
+std::vector<Operation> WithoutSetsOfAbsoluteExpiry(std::vector<Operation> operations) {
+  const auto is_absolute = [](const std::string& word) {
+    return absl::EqualsIgnoreCase(word, "exat") || absl::EqualsIgnoreCase(word, "pxat");
+  };
+  for (Operation& operation : operations) {
+    for (size_t i = 0; i < std::min(operation.commands.size(), operation.replies.size()); ++i) {
+      const model::Command& command = operation.commands[i];
+      if (command.spec->name == "set" && std::ranges::any_of(command.args, is_absolute))
+        operation.replies[i] = model::Reply::Null();
+    }
+  }
+  return operations;
+}
 
 }  // namespace
 
@@ -245,7 +262,6 @@ void StoreClient::EndCall(Call& call) {
   call.OnEnded();
   CheckExpectedAnswer(call.terms.expect, history, handle, &group_->judge);
   if (call.terms.watch == nullptr || operation.fate != Fate::kOk) return;
-  group_->judge.tally(kWatchIsolatesName).Judged();
   const std::string_view key = operation.commands[0].Key(0);
   const Operation& watch = history.at(call.terms.watch->terms.handle);
   const std::vector<Operation>& operations = history.of(handle.object);
@@ -256,7 +272,13 @@ void StoreClient::EndCall(Call& call) {
            .JudgedUnless(operation.version > watch.version.Next() &&
                              std::ranges::any_of(operations, MayMakeHashOrLargeString),
                          "the key may have a version of its own");
-  group_->Report(kWatchIsolatesName, FindMissedChange(operations, watch, operation, has_tag));
+  const auto missed = FindMissedChange(operations, watch, operation, has_tag);
+  const bool is_unproven =
+      missed.has_value() &&
+      !FindMissedChange(WithoutSetsOfAbsoluteExpiry(operations), watch, operation, has_tag);
+  if (group_->judge.tally(kWatchIsolatesName)
+          .JudgedUnless(is_unproven, "a SET may have had an expiry in the past"))
+    group_->Report(kWatchIsolatesName, missed);
 }
 
 // --- The fiber ---
