@@ -206,7 +206,10 @@ uint64_t SegmentMerger::OwedMax() const {
 // keep up.
 void SegmentMerger::Owe(uint64_t written, uint64_t garbage) {
   const uint64_t times = (200 + GarbageMax() - 1) / GarbageMax();
-  owed_ = std::max(owed_, std::min(owed_, OwedMax()) + times * std::max(written, garbage));
+  // A burst of writes can outrun the merger, so the credit is reduced to OwedMax only when Begin
+  // finds nothing to merge.
+  const uint64_t kept = std::min(owed_, std::max(OwedMax(), segments_->file_bytes()));
+  owed_ = std::max(owed_, kept + times * std::max(written, garbage));
 }
 
 void SegmentMerger::SetShortOfRoom(bool is_short) {

@@ -126,6 +126,21 @@ TEST_F(BitcaskSpace, AFileThatGrewForALargeBatchIsNotKept) {
   EXPECT_LE(DiskBytes(), 6 * kSegment);
 }
 
+TEST_F(BitcaskSpace, TheGarbageOfABurstIsMergedAfterIt) {
+  Open();
+  for (int i = 0; i < 300; ++i)
+    Apply("object", {{Kind::kPut, std::to_string(i), std::string(1000, 'v')}});
+  ASSERT_TRUE(machine_.Settle());
+  StorageEngine& engine = machine_.engine();
+  for (int i = 0; i < 300; ++i) {
+    if (i % 5 == 0) continue;
+    const ElementBatch batch{false, {{Kind::kDelete, std::to_string(i), ""}}};
+    ASSERT_TRUE(engine.Apply("object", engine.Applied("object").Next(), batch).ok());
+  }
+  ASSERT_TRUE(machine_.Settle());
+  EXPECT_LE(DiskBytes(), 2 * engine.stats().live_bytes + 6 * kSegment);
+}
+
 TEST_F(BitcaskSpace, AnIdleEngineDoesNothing) {
   Open();
   for (uint64_t i = 0; i < 2'000; ++i) Put("object", i % 50);
