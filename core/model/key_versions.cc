@@ -42,6 +42,11 @@ bool BeginRecordedWrite(ObjectState& state, std::string_view object, std::string
   return state.versions.has_value();
 }
 
+std::string EncodeWithoutValue(const KeyEntry& string) {
+  return Encode(
+      KeyEntry{.value = {}, .expires_at_ms = string.expires_at_ms, .version = string.version});
+}
+
 }  // namespace
 
 void RecordWrite(ObjectState& state, std::string_view object, std::string_view key,
@@ -93,13 +98,18 @@ bool EnableLayouts(ObjectState& state) {
 std::string WatchedContent(const ObjectState& state, const KeyEntry& entry) {
   // Nodes of version 1.0 compare the values of watched strings, so a value is left out only after
   // the upgrade.
-  if (state.next.may_record && IsLargeString(entry))
-    return Encode(
-        KeyEntry{.value = {}, .expires_at_ms = entry.expires_at_ms, .version = entry.version});
+  if (state.next.may_record && IsLargeString(entry)) return EncodeWithoutValue(entry);
   if (entry.type != KeyType::kHash) return Encode(entry);
   KeyEntry plain = entry;
   plain.layout = KeyLayout::kPlain;
   return Encode(plain);
+}
+
+bool IsSameContent(std::string_view a, std::string_view b) {
+  if (a.size() == b.size()) return a == b;
+  if (a.size() < b.size()) a.swap(b);
+  const std::optional<KeyEntry> longer = DecodeKeyEntry(a);
+  return longer.has_value() && IsLargeString(*longer) && EncodeWithoutValue(*longer) == b;
 }
 
 bool MayBeWrittenAfter(ObjectState& state, ElementOverlay& elements, std::string_view key,

@@ -50,6 +50,8 @@ bool EnableLayouts(ObjectState& state);
 // Returns what WATCH remembers of a key besides the object's version: the encoded `entry`, without
 // its layout and without the value of a large string.
 std::string WatchedContent(const ObjectState& state, const KeyEntry& entry);
+// Compares two results of WatchedContent, of which one may be from before an upgrade.
+bool IsSameContent(std::string_view a, std::string_view b);
 
 // Returns true if `key` was written or removed after the log entry `version`, including by the
 // commands evaluated for the next entry. It may also return true if the key is missing, or if the

@@ -75,7 +75,7 @@ bool IsAsSeen(Object& object, const SeenKey& seen) {
   std::string content = ContentOf(object.decoded.state, object.decoded.elements, seen.key);
   if (IsDeclaredObject(object.name))
     content = model::WithChangeCount(std::move(content), object.decoded.elements);
-  if (content != seen.content) return false;
+  if (!model::IsSameContent(content, seen.content)) return false;
   model::ObjectState& state = object.decoded.state;
   if (!state.versions.has_value() && !GoesByVersion(object, seen)) return true;
   return !MayBeWrittenAfter(state, object.decoded.elements, seen.key, seen.version.value());

@@ -99,6 +99,19 @@ TEST(Watching, DoesNotSeeTheConversionOfAHash) {
   EXPECT_TRUE(client.Exec());
 }
 
+TEST(Watching, ALargeStringStaysWatchedDuringAnUpgrade) {
+  for (const bool is_written : {false, true}) {
+    ServingReplica replica;
+    replica.data_format = model::kDataFormatOfLayouts - 1;
+    replica.AskAndExchange("SET t " + std::string(40'000, 'v'));
+    WatchingClient client(&replica, "t");
+    replica.Exchange();
+    if (is_written) replica.AskAndExchange("SETRANGE t 9 w");
+    replica.data_format = storage::kDataFormat;
+    EXPECT_EQ(client.Exec(), !is_written);
+  }
+}
+
 TEST(Watching, SeesAWriteToALargeStringButNotItsSplit) {
   for (const std::string other : {"SETBIT t 1 0", "SET {t}second v"}) {
     ServingReplica replica;
