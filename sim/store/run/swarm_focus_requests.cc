@@ -133,6 +133,7 @@ void DrawLongReadsRun(RandomStream& random, Scenario* scenario) {
 void DrawLayoutsRun(RandomStream& random, Scenario* scenario) {
   scenario->thresholds["ConvertedFields"] = 1;
   scenario->thresholds["FirstChunkBits"] = 2;
+  scenario->thresholds["ScanReadNames"] = 16;
   if (random.Below(3) == 0) SliceAllWrites(scenario);
   // Keys get the old layouts until node 1 is upgraded.
   scenario->world.old_data_format = 14;

@@ -94,6 +94,8 @@ std::string_view DrawMistakeName(RandomStream& random, const WorldOptions& world
 void DrawUpgrade(RandomStream& random, Scenario* scenario) {
   scenario->world.old_data_format = static_cast<uint32_t>(
       storage::kOldestDataFormat + random.Below(storage::kDataFormat - storage::kOldestDataFormat));
+  // The pages of HSCAN grow only for hashes in the old layout.
+  scenario->thresholds["ScanReadNames"] = 16;
   if (random.Below(4) == 0) return;
   const Instant at =
       Instant() + random.Between({}, std::min(Milliseconds(600), scenario->fault_time));

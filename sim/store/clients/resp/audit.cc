@@ -129,7 +129,7 @@ void RunAudit(RespClient& client) {
     uint64_t one_run_in;  // The more a part costs, the fewer runs have it.
     bool applies = true;
   } parts[] = {{"subscriptions", AuditSubscriptions, 1},
-               {"keys", AuditKeys, 4},
+               {"keys", AuditKeys, cluster.settings().is_upgraded ? 4u : 1u},
                {"statistics", AuditStatistics, 3},
                {"syntax", AuditSyntax, 2},
                {"admission", AuditAdmission, 6},
