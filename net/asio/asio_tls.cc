@@ -125,9 +125,6 @@ class AsioTlsSession final : public TlsSession {
   AsioTlsSession(ssl::context& context, ssl::stream_base::handshake_type role, bool verifies)
       : stream_(MemoryLayer(), context), ssl_(stream_.native_handle()), role_(role) {
     if (verifies) stream_.set_verify_mode(ssl::verify_peer | ssl::verify_fail_if_no_peer_cert);
-    // A client could otherwise choose a key exchange that costs the server many times as much.
-    int groups[] = {NID_X25519, NID_X9_62_prime256v1};
-    if (role == ssl::stream_base::server) SSL_set1_groups(ssl_, groups, std::ssize(groups));
   }
 
   void ExpectHost(const std::string& host) {

@@ -167,7 +167,6 @@ class Tls(unittest.TestCase):
         connect = ("openssl", "s_client", "-connect", self.address, "-cipher", "DEFAULT:@SECLEVEL=0")
         self.assertIn("alert protocol version", run(*connect, "-tls1_1").stdout)
         self.assertIn("Cipher is ECDHE", run(*connect, "-tls1_2").stdout)
-        self.assertRegex(run(*connect, "-groups", "P-384:P-256").stdout, "Temp Key: .* 256 bits")
 
         certificates.create(self.folder / "new", (1,), names="DNS:localhost,IP:10.0.0.1")
         shutil.copytree(self.folder / "new/node-1", self.folder / "node-1", dirs_exist_ok=True)
