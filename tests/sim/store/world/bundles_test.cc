@@ -61,10 +61,16 @@ Cluster::Answer BeginPipeline(Cluster& cluster, NodeId node) {
   return last;
 }
 
-bool AwaitVote(Cluster& cluster, NodeId node, const std::string& key) {
-  return cluster.RunUntil(
-      [&] { return !cluster.HostOf(node, key).shard()->Inspect(key).pending.accepted.IsNone(); },
-      Seconds(1));
+// Runs until `node` has a pending vote for each key. The bundles may arrive in any order.
+bool AwaitVotes(Cluster& cluster, NodeId node) {
+  const auto has_voted = [&] {
+    for (uint64_t i = 0; i < kPipelinedKeys; ++i) {
+      const std::string key = "k" + std::to_string(i);
+      if (cluster.HostOf(node, key).shard()->Inspect(key).pending.accepted.IsNone()) return false;
+    }
+    return true;
+  };
+  return cluster.RunUntil(has_voted, Seconds(1));
 }
 
 TEST(Bundles, CarryWritesThatFindAnotherReplicasEntryInProgress) {
@@ -72,7 +78,7 @@ TEST(Bundles, CarryWritesThatFindAnotherReplicasEntryInProgress) {
   cluster.RunFor(Milliseconds(1200));
   MessagesPerSet(cluster, n2);
   BeginPipeline(cluster, n1);
-  ASSERT_TRUE(AwaitVote(cluster, n2, "k255"));
+  ASSERT_TRUE(AwaitVotes(cluster, n2));
   EXPECT_LE(MessagesPerSet(cluster, n2), 0.5);
   EXPECT_EQ(cluster.stats().entries_proposed, 3 * kPipelinedKeys);
 }
@@ -81,7 +87,7 @@ TEST(Bundles, DoNotWaitLongForTheEntriesOfADeadReplica) {
   Cluster cluster;
   cluster.RunFor(Milliseconds(1200));
   BeginPipeline(cluster, n1);
-  ASSERT_TRUE(AwaitVote(cluster, n2, "k255"));
+  ASSERT_TRUE(AwaitVotes(cluster, n2));
   cluster.Crash(n1);
   const Cluster::Answer answer = BeginPipeline(cluster, n2);
   EXPECT_TRUE(cluster.RunUntil([&] { return answer->has_value(); }, Milliseconds(50)));
