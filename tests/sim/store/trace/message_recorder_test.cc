@@ -46,9 +46,9 @@ struct QuietNodes {
   ~QuietNodes() { ExpectAllCounted(world_); }
 
   // n1 proposes to the others; what it has sent, and the duplicates of that.
-  std::vector<TracedMessage> Propose() {
+  std::vector<TracedMessage> Propose(const std::string& line = "SET k a") {
     const size_t before = world_.trace().messages.size();
-    world_.Send(n1, "SET k a");
+    world_.Send(n1, line);
     EXPECT_TRUE(world_.RunUntil([&] { return Sent(before).size() >= 2; }, Seconds(1)));
     return Sent(before);
   }
@@ -148,7 +148,9 @@ TEST_F(Messages, ADuplicateIsASecondOneWithAFateOfItsOwn) {
   LinkOptions twice;
   twice.duplicate = {1, 1};
   world_.SetAllLinks(twice);
-  const std::vector<TracedMessage> sent = Propose();
+  // A hash is not bundled. The answers to both copies of a bundle would share one message, which
+  // the trace lists as two.
+  const std::vector<TracedMessage> sent = Propose("HSET k f a");
   ASSERT_EQ(sent.size(), 4u);
   EXPECT_FALSE(sent[0].duplicate);
   EXPECT_TRUE(sent[1].duplicate);
