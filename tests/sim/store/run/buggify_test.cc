@@ -27,10 +27,22 @@ Scenario ShortRun(Ratio buggify) {
   return scenario;
 }
 
+// Some points are reached only when writes of one string meet.
+Scenario ShortRunWithConflicts() {
+  Scenario scenario = ShortRun({1, 1});
+  scenario.workload.of_ten = {};
+  scenario.workload.tagged_of_ten = 0;
+  scenario.workload.clients = 12;
+  scenario.workload.think = Milliseconds(5);
+  scenario.fault_time = Seconds(1);
+  return scenario;
+}
+
 TEST(Buggify, EachPointFiresInSomeRunAndBreaksNoPromise) {
   Counts fired;
-  for (uint64_t seed = 1; seed <= 48; ++seed) {
-    const RunReport report = RunScenario(ShortRun({1, 2}), seed);
+  for (uint64_t seed = 1; seed <= 52; ++seed) {
+    const RunReport report =
+        RunScenario(seed <= 48 ? ShortRun({1, 2}) : ShortRunWithConflicts(), seed);
     EXPECT_FALSE(report.failure.has_value())
         << "seed " << seed << ": " << report.failure->oracle << ": " << report.failure->what;
     AddCounts(report.buggify, &fired);
