@@ -51,7 +51,7 @@ STOCK_CASES = [
     ("RecoverBlamesIdleNode", "whole_nodes", 19),
     ("ResendsIgnoreLoad", "overload", 1),
     ("RestoreStopsAtRedirection", "whole_nodes", 570),
-    ("SlotReusedAtOnce", "cleaning_under_crashes", 3),
+    ("SlotReusedAtOnce", "cleaning_under_crashes", 1),
     ("TakenBackUnderNewId", "delegation", 2),
     ("TimeoutNotInLog", "waiting_in_zones", 52),
     ("UnreadOwnerTakenForMissing", "whole_nodes", 31),
