@@ -199,7 +199,9 @@ uint64_t SegmentMerger::GarbageMax() const {
 
 // Little is saved up, unless nothing may be written any more that would go on with it.
 uint64_t SegmentMerger::OwedMax() const {
-  return short_of_room_ ? segments_->file_bytes() : kWritesPendingMax * options_.flush_bytes;
+  if (short_of_room_) return segments_->file_bytes();
+  // Writes keep their credit until they are durable, because only then can they be merged.
+  return kWritesPendingMax * options_.flush_bytes + writer_->pending_bytes() * 200 / GarbageMax();
 }
 
 // Three merges of four free this part of what they look through, so twice its inverse is enough to
