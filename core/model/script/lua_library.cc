@@ -25,7 +25,7 @@ int64_t Length(lua_State* state) {
   return static_cast<int64_t>(lua_objlen(state, 1));
 }
 
-// Returns whether the table in the first argument has an element at `index`.
+// Returns whether the Lua table at stack position 1 has an element at `index`.
 bool HasElement(lua_State* state, int64_t index) {
   lua_rawgeti(state, 1, static_cast<int>(index));
   const bool has = !lua_isnil(state, -1);

@@ -184,7 +184,7 @@ Duration Alarms::TimeFor(const Object& object, const ProtocolStep::SetAlarm& set
     return {};
   }
   const bool preferred = members_->Preferred(object.name) == core_->seam.self;
-  // A rival that has made itself known still needs two syncs.
+  // A competing proposer whose prepare has arrived needs two more syncs to finish.
   const Duration for_disks = members_->health.DiskDelay(object.log().group()) * 2;
   return BackoffDelay(core_->options, *core_->seam.random, object, preferred, set.wait.mean) +
          std::max(for_queues, for_disks) +

@@ -17,7 +17,7 @@ namespace paxosstore {
 
 struct SentBundle {
   Bundle message;
-  // The items, encoded as accept requests or read queries. They grow until the bundle is sent.
+  // The encoded accept requests or read queries. More are appended until the bundle is sent.
   std::shared_ptr<std::string> items;
   // True while the bundle must not leave, because this replica's own records are not durable. A
   // restarted replica could otherwise use the ballot of a prepare or of a first entry again.

@@ -423,7 +423,7 @@ void SentBundles::FallBack(SentBundle& bundle) {
 }
 
 // Sends the bundle to the replicas whose answers are missing, if they are overdue, and sets the
-// time of the next resend. Returns false if Objects should repeat the open items instead.
+// time of the next resend. Returns false if the unanswered items must be resent one by one instead.
 bool SentBundles::Resend(SentBundle& bundle) {
   const Group& group = *bundle.group;
   const Instant now = core_->Now();

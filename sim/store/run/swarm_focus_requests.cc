@@ -135,7 +135,7 @@ void DrawLayoutsRun(RandomStream& random, Scenario* scenario) {
   scenario->thresholds["FirstChunkBits"] = 2;
   scenario->thresholds["ScanReadNames"] = 16;
   if (random.Below(3) == 0) SliceAllWrites(scenario);
-  // Keys get the old layouts until node 1 is upgraded.
+  // Hashes and large strings are stored in data format 14 until node 1 is upgraded.
   scenario->world.old_data_format = 14;
   scenario->events.push_back(
       {.at = Instant() + random.Between(Milliseconds(200), Milliseconds(600)),

@@ -54,7 +54,7 @@ class ExportTrial {
 
   // Returns false if the outcome of a write is not known.
   bool Write(StoreClient& client) {
-    // The damage looks for the bytes of a value, so a string must not be split into chunks.
+    // Fault injection searches the files for a whole value, so it must not be in chunks.
     const bool pads_strings = !TallyOfExports(cluster_).ExemptIf(
         IS_LOWERED(kFirstChunkBits), "padded strings would be stored in chunks");
     if (client.Do({"SET", kString, kStringValue}).value_or(model::Reply::Null()) !=

@@ -27,7 +27,7 @@ Scenario ShortRun(Ratio buggify) {
   return scenario;
 }
 
-// Some points are reached only when writes of one string meet.
+// Some BUGGIFY points are reached only when several nodes write the same string at once.
 Scenario ShortRunWithConflicts() {
   Scenario scenario = ShortRun({1, 1});
   scenario.workload.of_ten = {};
