@@ -27,6 +27,18 @@ inline uint32_t PlaceOfObject(std::string_view object) {
          static_cast<uint32_t>(PlaceOf(object) % kPlacesOfSlot);
 }
 
+// A range of object places, from `begin` up to but not including `end`. The default is all places.
+struct Places {
+  uint32_t begin = 0, end = kObjectPlaces;
+
+  bool empty() const { return begin >= end; }
+  bool Contains(uint32_t place) const { return begin <= place && place < end; }
+  friend bool operator==(const Places&, const Places&) = default;
+};
+inline Places PlacesOf(Slots slots) {
+  return {slots.first * kPlacesOfSlot, (slots.last + 1) * kPlacesOfSlot};
+}
+
 }  // namespace paxosstore
 
 #endif  // PAXOSSTORE_CORE_BASE_PLACE_H_

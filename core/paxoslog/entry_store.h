@@ -174,7 +174,8 @@ class EntryStore : public StoredObjects, public RowStore {
   // latches.
   [[nodiscard]] virtual bool Forget(std::string_view object) = 0;
   // Reads everything that the store has of the object, to find damage while the other replicas are
-  // intact. Returns how many bytes these are. REQUIRES: SetHooks was called.
+  // intact. Returns how many bytes these are. Also computes the object's fingerprint if it is
+  // unknown. REQUIRES: SetHooks was called.
   virtual uint64_t Scrub(std::string_view object) = 0;
   // Reads a part of the records that the next start would replay, including obsolete ones, and
   // removes any damage. Successive calls cycle through these records.

@@ -10,8 +10,10 @@
 
 #include "absl/functional/function_ref.h"
 #include "core/base/ids.h"
+#include "core/base/place.h"
 #include "core/base/slots.h"
 #include "core/paxos/value.h"
+#include "core/paxoslog/fingerprint.h"
 
 namespace paxosstore {
 
@@ -34,6 +36,9 @@ class StoredObjects {
     bool tombstone = false;
     // The object's parts of Counts::live_keys and Counts::expiring_keys.
     uint32_t newest_keys = 0, newest_expiring_keys = 0;
+    bool voted = false;  // A value is accepted at chosen+1.
+    // This is 0 if the object has no value, or if it counts in RangeSummary::unknown.
+    uint64_t fingerprint = 0;
   };
   virtual void Visit(std::string_view after, size_t limit,
                      absl::FunctionRef<void(const Summary&)> visit) const = 0;
@@ -41,6 +46,15 @@ class StoredObjects {
   // Visits the same objects in the order of their places (core/base/place.h), beginning at the
   // place `from`, until `visit` returns false.
   virtual void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const = 0;
+
+  // Summarizes the objects in `range`. The cost of whole slots does not depend on their objects. In
+  // a slot that the range covers only in part, the objects of that part are visited.
+  virtual RangeSummary SummaryOfRange(Places range) const = 0;
+  // Visits the objects in `range` that are pending or recovering, in the order of their places,
+  // until `visit` returns false. The cost is proportional to the number of such objects in the
+  // slots that it reaches. `visit` must not write to the store.
+  virtual void VisitUnsettled(Places range,
+                              absl::FunctionRef<bool(const Summary&)> visit) const = 0;
 
   // Of one object. None if it has no record.
   virtual std::optional<Summary> SummaryOf(std::string_view object) const = 0;

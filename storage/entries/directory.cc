@@ -11,6 +11,7 @@
 #include "core/base/object_of_key.h"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
+#include "core/base/threshold.h"
 #include "core/paxoslog/default_object.h"
 
 namespace paxosstore::storage {
@@ -22,9 +23,7 @@ bool HasPendingEntry(const ObjectLogState& state) {
 
 bool IsTombstone(std::string_view name, const ObjectLogState& state) {
   if (IsDefaultObject(name)) return HasPendingEntry(state);
-  const ValueRef& newest =
-      state.accepted_value.present() ? state.accepted_value : state.chosen_value;
-  if (newest.live_keys > 0) return false;
+  if (state.newest_value().live_keys > 0) return false;
   const bool has_state = state.chosen != EntryId() || HasPendingEntry(state) || state.recovering;
   return has_state && ObjectOfKey(name) == name;  // Internal and declared objects stay.
 }
@@ -47,6 +46,7 @@ void Directory::Object::Set(const ObjectLogState& state) {
   chosen_value_ = state.chosen_value;
   newest_ = state.newest;
   recovering_ = state.recovering;
+  fingerprint_ = state.fingerprint;
   const ValueRef& value = state.accepted_value;
   const bool is_simple = state.accepted.replica != NodeId() && state.promised == state.accepted &&
                          value.at == state.newest && value.elements == Value::Elements::kNone &&
@@ -89,6 +89,7 @@ Directory::Object* Directory::Find(std::string_view name) {
     added = &objects_.emplace_back(name, static_cast<uint32_t>(objects_.size()));
     some_.defaults += IsDefaultObject(name) ? 1 : 0;
     if (loading_) return;
+    summaries_.AddIndex();
     in_order_.insert(Ordered(added));
     by_place_.insert(PlaceKey(name, objects_.size() - 1));
   });
@@ -116,6 +117,9 @@ void Directory::FinishLoading(SegmentNumber oldest) {
          [&](const KeptEntry& kept) { return kept.at.segment < oldest || kept.entry >= chosen; });
     sorted.emplace_back(&object);
     places.push_back(PlaceKey(object.name(), places.size()));
+    summaries_.AddIndex();
+    const auto slot = static_cast<uint32_t>(places.back() >> 32) / kPlacesOfSlot;
+    summaries_.Replace({slot, object.index_}, {}, SummaryOfState(object.state()));
   }
   boost::sort::pdqsort_branchless(sorted.begin(), sorted.end());
   for (const Ordered& object : sorted) in_order_.insert(in_order_.end(), object);
@@ -134,14 +138,79 @@ void Directory::Visit(std::string_view after, size_t limit,
 }
 
 void Directory::VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&)> visit) const {
-  auto at = by_place_.lower_bound(uint64_t{from} << 32);
-  while (at != by_place_.end() && visit(objects_[*at & UINT32_MAX])) ++at;
+  VisitRange({from, kObjectPlaces}, visit);
+}
+
+bool Directory::VisitRange(Places range, absl::FunctionRef<bool(const Object&)> visit) const {
+  if (range.empty()) return true;
+  for (auto at = by_place_.lower_bound(uint64_t{range.begin} << 32); at != by_place_.end(); ++at) {
+    const uint64_t key = *at;
+    if (key >> 32 >= range.end) break;
+    if (!visit(objects_[key & UINT32_MAX])) return false;
+  }
+  return true;
+}
+
+RangeSummary Directory::SummaryOfRange(Places range) const {
+  RangeSummary sum;
+  const auto add = [&sum](const Object& object) {
+    sum += SummaryOfState(object.state());
+    return true;
+  };
+  const uint32_t first = range.begin / kPlacesOfSlot + (range.begin % kPlacesOfSlot > 0 ? 1 : 0);
+  const uint32_t end = std::min(range.end / kPlacesOfSlot, kSlots);
+  if (first >= end) {
+    VisitRange(range, add);
+    return sum;
+  }
+  VisitRange({range.begin, first * kPlacesOfSlot}, add);
+  VisitRange({end * kPlacesOfSlot, range.end}, add);
+  return sum += summaries_.Sum({first, end - 1});
+}
+
+void Directory::VisitUnsettled(Places range, absl::FunctionRef<bool(const Object&)> visit) const {
+  range.end = std::min(range.end, kObjectPlaces);
+  while (!range.empty()) {
+    const uint32_t slot =
+        summaries_.FirstUnsettled({range.begin / kPlacesOfSlot, (range.end - 1) / kPlacesOfSlot});
+    if (slot == kSlots) return;
+    const Places whole = PlacesOf({slot, slot});
+    const Places part = {std::max(range.begin, whole.begin), std::min(range.end, whole.end)};
+    if (!VisitUnsettledOfSlot(part, visit)) return;
+    range.begin = part.end;
+  }
+}
+
+// `range` lies within one slot. Where many objects are unsettled, passing over the others is
+// cheaper than sorting the slot's list, above all for a caller that stops early.
+bool Directory::VisitUnsettledOfSlot(Places range,
+                                     absl::FunctionRef<bool(const Object&)> visit) const {
+  constexpr auto kSortedMax = THRESHOLD(kSortedUnsettled, uint32_t{64});
+  const uint32_t slot = range.begin / kPlacesOfSlot;
+  const RangeSummary sum = summaries_.Sum({slot, slot});
+  const uint32_t unsettled = sum.votes + sum.promises + sum.recovering;
+  if (unsettled > sum.objects / 8 && unsettled > kSortedMax) {
+    return VisitRange(range, [visit](const Object& object) {
+      return SummaryOfState(object.state()).settled() || visit(object);
+    });
+  }
+  std::vector<uint64_t> keys;
+  for (const uint32_t index : summaries_.UnsettledIn(slot))
+    keys.push_back(PlaceKey(objects_[index].name(), index));
+  std::ranges::sort(keys);
+  return std::ranges::all_of(keys, [&](uint64_t key) {
+    return !range.Contains(static_cast<uint32_t>(key >> 32)) || visit(objects_[key & UINT32_MAX]);
+  });
 }
 
 namespace {
 
-const Value::Expiry& NewestExpiry(const ObjectLogState& state) {
-  return state.accepted_value.present() ? state.accepted_value.expiry : state.chosen_value.expiry;
+// Returns true if a vote follows a vote, and SummaryOfState changes only in its fingerprint. This
+// is the usual write of a known key.
+bool ChangesOnlyFingerprint(const ObjectLogState& from, const ObjectLogState& to) {
+  return from.accepted_value.present() && to.accepted_value.present() &&
+         from.accepted_value.elements == to.accepted_value.elements &&
+         from.recovering == to.recovering && from.fingerprint != 0 && to.fingerprint != 0;
 }
 
 bool HasExpiry(const ObjectLogState& state) {
@@ -162,16 +231,16 @@ uint32_t FirstExpiry(const ObjectLogState& state) {
   const uint32_t expired = FirstExpiry(before), expires = FirstExpiry(next);
   if (expired != expires && expired != 0) by_expiry.erase({expired, &object});
   if (expired != expires && expires != 0) by_expiry.insert({expires, &object});
-  expiring_keys += NewestExpiry(next).keys;
-  expiring_keys -= NewestExpiry(before).keys;
+  expiring_keys += next.newest_value().expiry.keys;
+  expiring_keys -= before.newest_value().expiry.keys;
 }
 
 // Updates the counts for an object that has become a tombstone, or has ceased to be one. A new key
 // that is written with a prepare does both.
-[[gnu::noinline]] void CountTombstone(const Directory::Object& object,
+[[gnu::noinline]] void CountTombstone(const Directory::Object& object, uint32_t slot,
                                       std::vector<uint32_t>& by_slot, uint64_t& total) {
   if (by_slot.empty()) by_slot.resize(kSlots);
-  uint32_t& in_slot = by_slot[SlotOfObject(object.name())];
+  uint32_t& in_slot = by_slot[slot];
   object.IsTombstone() ? ++total : --total;
   object.IsTombstone() ? ++in_slot : --in_slot;
 }
@@ -202,12 +271,18 @@ bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
   const int64_t more = int64_t{state.chosen_value.live_keys} - before.chosen_value.live_keys;
   if (HasExpiry(before) || HasExpiry(state))
     UpdateExpiry(object, state, by_expiry_, expiring_keys_);
-  if (more != 0) live_keys_.Add(SlotOfObject(object.name()), more);
+  const uint32_t slot = SlotOfObject(object.name());
+  if (more != 0) live_keys_.Add(slot, more);
+  if (!loading_ && ChangesOnlyFingerprint(before, state)) {
+    summaries_.AddToFingerprint(slot, state.fingerprint - before.fingerprint);
+  } else if (!loading_) {
+    summaries_.Replace({slot, object.index_}, SummaryOfState(before), SummaryOfState(state));
+  }
   KeepOrDrop(object, state);
   object.Set(state);
   if (object.tombstone_ != IsTombstone(object.name(), state)) {
     object.tombstone_ = !object.tombstone_;
-    CountTombstone(object, tombstones_, some_.tombstones);
+    CountTombstone(object, slot, tombstones_, some_.tombstones);
   }
   usage_.Add(state);
   CHECK(!object.keeps_ || state.chosen_value.elements == Value::Elements::kChanged);
@@ -310,6 +385,11 @@ void Directory::Erase(Object& object) {
       KeptEntries kept = std::move(kept_.extract(&last).mapped());
       kept_.emplace(&object, std::move(kept));
     }
+    if (const RangeSummary moved = SummaryOfState(last.state()); !loading_ && !moved.settled()) {
+      const uint32_t slot = SlotOfObject(last.name());
+      summaries_.Replace({slot, last.index_}, moved, {});
+      summaries_.Replace({slot, index}, {}, moved);
+    }
     object = std::move(last);
     object.index_ = index;
     by_name_[hash % kTables].insert(Cell{hash, index});
@@ -318,6 +398,7 @@ void Directory::Erase(Object& object) {
     if (!loading_) by_place_.insert(PlaceKey(object.name(), index));
   }
   objects_.pop_back();
+  if (!loading_) summaries_.RemoveIndex();
 }
 
 }  // namespace paxosstore::storage

@@ -1,7 +1,7 @@
 // The key directory: where the state of each object is in the log. It is in memory, and a start
 // rebuilds it from the log.
 //
-// Hash tables find objects, and two trees list them by name and by place. An object takes about 160
+// Hash tables find objects, and two trees list them by name and by place. An object takes about 180
 // bytes plus its name, 64 more while it has a pending entry that is not a simple vote, and 24 for
 // each earlier entry that is kept. Objects lie in large blocks without gaps, so a removed object
 // gives its memory back.
@@ -20,12 +20,14 @@
 #include "absl/functional/function_ref.h"
 #include "absl/hash/hash.h"
 #include "core/base/ids.h"
+#include "core/base/place.h"
 #include "core/base/slots.h"
 #include "core/paxoslog/row.h"
 #include "storage/entries/block_vector.h"
 #include "storage/entries/kept_entries.h"
 #include "storage/entries/object_log_state.h"
 #include "storage/entries/segment_usage.h"
+#include "storage/entries/slot_summaries.h"
 
 namespace paxosstore::storage {
 
@@ -39,7 +41,7 @@ class Directory {
     [[gnu::always_inline]] ObjectLogState state() const {
       const Pending entry = pending();
       return {chosen_,     chosen_value_, entry.promised, entry.accepted,
-              entry.value, newest_,       recovering_};
+              entry.value, newest_,       recovering_,    fingerprint_};
     }
     StoredRow row() {
       const Pending entry = pending();
@@ -88,6 +90,7 @@ class Directory {
     SimpleVote vote_;
     std::unique_ptr<Pending> pending_;  // any other pending entry
     EntryId chosen_;
+    uint64_t fingerprint_ = 0;
     std::unique_ptr<char[]> name_;
     ValueRef chosen_value_;
     Location newest_;
@@ -155,6 +158,9 @@ class Directory {
   std::optional<uint32_t> NextSlotWithTombstone(uint32_t from) const;
   // See StoredObjects::VisitByPlace.
   void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&)> visit) const;
+  // See StoredObjects::SummaryOfRange and StoredObjects::VisitUnsettled.
+  RangeSummary SummaryOfRange(Places range) const;
+  void VisitUnsettled(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
 
  private:
   using Objects = BlockVector<Object>;
@@ -203,6 +209,9 @@ class Directory {
     }
   };
 
+  // Both return false if `visit` has returned false.
+  bool VisitRange(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
+  bool VisitUnsettledOfSlot(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
   void KeepOrDrop(Object& object, const ObjectLogState& next);
   template <typename Gone>
   void Drop(Object& object, Gone gone);
@@ -221,6 +230,7 @@ class Directory {
   bool loading_ = true;
   SegmentUsage usage_;
   SlotCounts live_keys_;
+  SlotSummaries summaries_;  // It is empty until FinishLoading.
   Some some_;
   uint64_t expiring_keys_ = 0;
 };

@@ -104,8 +104,15 @@ std::optional<std::string_view> TakeHintBlock(const HintBlockId& id, std::string
 }
 
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object,
-                     std::string& bytes) {
-  const StateRecord state = Describe(object.name(), object.state());
+                     uint32_t data_format, std::string& bytes) {
+  const ObjectLogState log = object.state();
+  // A start already knows the fingerprint of a value in an earlier segment.
+  if (data_format >= kDataFormatOfFingerprints && log.fingerprint != 0 &&
+      log.newest_value().at.segment == log.newest.segment) {
+    bytes.push_back('\0');
+    PutFixed64(bytes, log.fingerprint);
+  }
+  const StateRecord state = Describe(object.name(), log);
   const std::vector<KeptEntry>& kept = directory.kept(object).list();
   Encoder out(&bytes, EncodedBytesMax(state) + 4 * kVarintBytesMax * (1 + kept.size()));
   out.Nested(state.object.size(), [&] { EncodeState(state, out); });
@@ -116,9 +123,14 @@ void EncodeHintEntry(const Directory& directory, const Directory::Object& object
 }
 
 std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in) {
-  const std::optional<StateRecord> state = DecodeState(in.Bytes());
-  if (!state.has_value()) return std::nullopt;
   HintEntry entry;
+  std::string_view encoded = in.Bytes();
+  if (encoded.empty()) {
+    entry.fingerprint = in.Fixed64();
+    encoded = in.Bytes();
+  }
+  const std::optional<StateRecord> state = DecodeState(encoded);
+  if (!state.has_value()) return std::nullopt;
   entry.state = *state;
   entry.newest.offset = in.Varint32();
   entry.newest.length = in.Varint32();
@@ -132,6 +144,11 @@ std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in) {
   return entry;
 }
 
+bool LacksFingerprint(const HintEntry& entry) {
+  return entry.fingerprint == 0 && entry.newest.segment != SegmentNumber() &&
+         StateOf(entry.state, entry.newest).newest_value().at.segment == entry.newest.segment;
+}
+
 bool MayApply(const HintEntry& entry, const Directory& directory) {
   const Directory::Object* object = directory.Find(entry.state.object);
   return object == nullptr || entry.newest.segment == SegmentNumber() ||
@@ -141,8 +158,10 @@ bool MayApply(const HintEntry& entry, const Directory& directory) {
 bool ApplyHintEntry(const HintEntry& entry, Directory& directory) {
   Directory::Object& object = directory.FindOrAdd(entry.state.object);
   if (entry.newest.segment != SegmentNumber()) {
-    const ObjectLogState state = StateOf(entry.state, entry.newest);
-    if (!Directory::GoesOn(object.state(), state)) return false;
+    const ObjectLogState previous = object.state();
+    ObjectLogState state = StateOf(entry.state, entry.newest, previous);
+    if (entry.fingerprint != 0) state.fingerprint = entry.fingerprint;
+    if (!Directory::GoesOn(previous, state)) return false;
     const bool rests = state.chosen_value.elements == Value::Elements::kChanged;
     if (rests && entry.dropped_earlier) {
       // Not a mere release: if the object came back at the same version, that would hit its new

@@ -22,6 +22,8 @@ namespace paxosstore::storage {
 inline constexpr uint32_t kHintVersion = 1;
 inline constexpr uint32_t kHintHeaderBytes = 96;
 inline constexpr uint32_t kHintBlockHeaderBytes = 24;
+// From this data format on, the entries of a hint have fingerprints.
+inline constexpr uint32_t kDataFormatOfFingerprints = 15;
 
 struct HintHeader {
   // The use of the slot that this hint describes.
@@ -65,13 +67,16 @@ struct HintEntry {
   // Drops everything that was kept before the segment, and the newest entry too.
   bool dropped_earlier = false;
   std::vector<KeptEntry> kept;
+  uint64_t fingerprint = 0;  // This is 0 if the entry has none.
 };
 
 // `directory` is the result of replaying only this segment, or has the same state for `object`.
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object,
-                     std::string& bytes);
+                     uint32_t data_format, std::string& bytes);
 // Reads one entry of the hint for `segment`. Returns nullopt if the entry is malformed.
 std::optional<HintEntry> DecodeHintEntry(SegmentNumber segment, Decoder& in);
+// Returns true if `entry` would have a fingerprint, had it been written in the newest data format.
+bool LacksFingerprint(const HintEntry& entry);
 // Returns true if `entry` continues its object's state in `directory`. Otherwise the hint is wrong,
 // or the object was removed and written again; only a replay of the segment can tell which.
 bool MayApply(const HintEntry& entry, const Directory& directory);

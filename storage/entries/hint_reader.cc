@@ -110,7 +110,11 @@ std::optional<SegmentSummary> HintReader::Replay(const Slot& slot, const Segment
   if (wary_ && !ForEachEntry(*hint, *blocks, *directory_, may_apply)) return std::nullopt;
   DECISION(kWholeNode, "recovers log segment {} from the hint for segment {}, records {} to {}",
            segment.segment, hint->segment, hint->first, hint->last);
-  const auto apply = [this](const HintEntry& entry) { return ApplyHintEntry(entry, *directory_); };
+  lacked_fingerprints_ = false;
+  const auto apply = [this](const HintEntry& entry) {
+    lacked_fingerprints_ = lacked_fingerprints_ || LacksFingerprint(entry);
+    return ApplyHintEntry(entry, *directory_);
+  };
   misled_ = misled_ || !ForEachEntry(*hint, *blocks, *directory_, apply);
   return SegmentSummary{AlignGroup(hint->end), hint->last_incarnation, hint->oldest};
 }

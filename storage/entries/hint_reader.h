@@ -25,12 +25,15 @@ class HintReader {
   // A hint could be applied only in part, so the directory must be thrown away. If wary,
   // only one that contradicts itself does this.
   bool misled() const { return misled_; }
+  // Returns true if the hint that was replayed last is of a data format without fingerprints.
+  bool lacked_fingerprints() const { return lacked_fingerprints_; }
 
  private:
   Disk* const disk_;
   Directory* const directory_;
   const bool wary_;
   bool misled_ = false;
+  bool lacked_fingerprints_ = false;
 };
 
 // Returns true if a start would read a hint instead of `segment`. Checks only the headers of both.

@@ -55,25 +55,26 @@ void HintDraft::Replay(Directory::Object& object) {
 
 void HintDraft::Encode(Directory::Object& object) {
   object.set_hint_deferred(false);
-  EncodeHintEntry(*live_, object, OpenBlock());
+  EncodeHintEntry(*live_, object, options_->format_to_write(), OpenBlock());
   ++entries_;
 }
 
 std::string& HintDraft::OpenBlock() {
-  if (blocks_.empty() || blocks_.back().size() >= block_bytes_)
+  if (blocks_.empty() || blocks_.back().size() >= options_->zero_chunk_bytes)
     blocks_.emplace_back(kHintBlockHeaderBytes, '\0');
   return blocks_.back();
 }
 
 std::string HintDraft::TakeBlock() {
   std::string& block = blocks_.empty() ? OpenBlock() : blocks_.front();
-  for (; !deferred_.empty() && block.size() < block_bytes_; deferred_.pop_front()) {
+  for (; !deferred_.empty() && block.size() < options_->zero_chunk_bytes; deferred_.pop_front()) {
     if (deferred_.front() >= live_->size()) continue;
     Directory::Object& object = live_->object(deferred_.front());
     if (object.hint_deferred() && object.newest().segment == segment_) Encode(object);
   }
-  for (; next_replayed_ < replayed_.size() && block.size() < block_bytes_; ++entries_)
-    EncodeHintEntry(replayed_, replayed_.object(next_replayed_++), block);
+  for (; next_replayed_ < replayed_.size() && block.size() < options_->zero_chunk_bytes; ++entries_)
+    EncodeHintEntry(replayed_, replayed_.object(next_replayed_++), options_->format_to_write(),
+                    block);
   std::string taken = std::move(block);
   blocks_.pop_front();
   return taken;
@@ -137,7 +138,7 @@ HintDraft* HintWriter::DraftForAppending(SegmentNumber segment) {
 }
 
 HintDraft& HintWriter::DraftOf(SegmentNumber segment) {
-  return drafts_.try_emplace(segment, directory_, segment, options_.zero_chunk_bytes).first->second;
+  return drafts_.try_emplace(segment, directory_, segment, &options_).first->second;
 }
 
 bool HintWriter::HasHint(const LiveSegment& segment) const {

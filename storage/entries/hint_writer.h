@@ -35,9 +35,9 @@ namespace paxosstore::storage {
 //  - Encoded, in the blocks of the hint.
 class HintDraft {
  public:
-  // `live` is the store's directory, and must outlive the draft.
-  HintDraft(Directory* live, SegmentNumber segment, uint64_t block_bytes)
-      : live_(live), segment_(segment), block_bytes_(block_bytes) {}
+  // `live` is the store's directory. It and `options` must outlive the draft.
+  HintDraft(Directory* live, SegmentNumber segment, const StoreOptions* options)
+      : live_(live), segment_(segment), options_(options) {}
 
   Directory& replayed() { return replayed_; }
   // Adds a record of this segment, before it changes `object` of the store's directory to `next`.
@@ -60,7 +60,7 @@ class HintDraft {
 
   Directory* const live_;
   const SegmentNumber segment_;
-  const uint64_t block_bytes_;
+  const StoreOptions* const options_;
   // Indexes into `live_`. An index stays here when its object is copied or erased.
   std::deque<uint32_t> deferred_;
   Directory replayed_;

@@ -75,8 +75,7 @@ LogState Forgotten() {
 
 EntryStore::Summary Summarize(const Directory::Object& object) {
   const ObjectLogState state = object.state();
-  const ValueRef& newest =
-      state.accepted_value.present() ? state.accepted_value : state.chosen_value;
+  const ValueRef& newest = state.newest_value();
   return {object.name(),
           state.chosen,
           state.chosen_value.live_keys,
@@ -85,7 +84,9 @@ EntryStore::Summary Summarize(const Directory::Object& object) {
           state.recovering,
           object.IsTombstone(),
           newest.live_keys,
-          newest.expiry.keys};
+          newest.expiry.keys,
+          state.accepted_value.present(),
+          state.fingerprint};
 }
 
 absl::Status CheckNothingIsGone(const Directory& directory, const RecoveredLog& log) {
@@ -237,7 +238,8 @@ void LogEntryStore::Write(const EntryRecord& record, Done durable) {
   Prefetch(&object);
   Append(object,
          {record.kind, record.object, record.entry, record.previous_is_chosen, record.promised,
-          record.accepted, Inside(record.value), record.recovering},
+          record.accepted, Inside(record.value), record.recovering,
+          record.value == nullptr ? ProposalId() : record.value->id},
          std::move(durable));
 }
 
@@ -247,7 +249,7 @@ RowMemory& LogEntryStore::WriteVote(std::string_view name, StoreHandle* handle, 
   Directory::Object& object = FindOrAdd(name, handle, *directory_);
   Append(object,
          {EntryRecord::Kind::kAccept, name, vote.entry, vote.previous_is_chosen, vote.ballot,
-          vote.ballot, Inside(value), /*recovering=*/false},
+          vote.ballot, Inside(value), /*recovering=*/false, value.id},
          Done());
   return object.memory();
 }
@@ -353,8 +355,14 @@ void LogEntryStore::SetHooks(EntryStoreHooks hooks) {
 
 uint64_t LogEntryStore::Scrub(std::string_view name) {
   Directory::Object* object = directory_->Find(name);
-  if (object == nullptr || !repair_) return 0;
-  const ObjectLogState state = object->state();
+  if (object == nullptr) return 0;
+  ObjectLogState state = object->state();
+  if (state.LacksFingerprint()) {
+    const auto value = LoadValue(name, state.newest_entry(), state.newest_value().at);
+    if (value.ok()) state.fingerprint = FingerprintOf(name, state.newest_entry(), (*value)->id);
+    directory_->Update(*object, state);
+  }
+  if (!repair_) return 0;
   uint64_t bytes = uint64_t{state.chosen_value.at.length} + state.accepted_value.at.length;
   for (const EntryId entry : HeldEntries(name)) {
     if (entry == state.chosen) break;  // below, with the rest of the state
@@ -525,6 +533,11 @@ void LogEntryStore::VisitByPlace(uint32_t from,
   directory_->VisitByPlace(from, [&](const auto& object) { return visit(Summarize(object)); });
 }
 
+void LogEntryStore::VisitUnsettled(Places range,
+                                   absl::FunctionRef<bool(const Summary&)> visit) const {
+  directory_->VisitUnsettled(range, [&](const auto& object) { return visit(Summarize(object)); });
+}
+
 std::optional<EntryStore::Summary> LogEntryStore::SummaryOf(std::string_view name) const {
   const Directory::Object* object = std::as_const(*directory_).Find(name);
   return object == nullptr ? std::nullopt : std::optional(Summarize(*object));
@@ -544,7 +557,10 @@ absl::StatusOr<LogEntryStore::Found> LogEntryStore::Read(Disk* disk, const Store
   auto replay_whole = [&](const Slot& slot, const SegmentHeader& segment, Sequence last) {
     std::optional<SegmentSummary> summary;
     if (options.hints) summary = hints.Replay(slot, segment, last);
-    if (summary.has_value()) found.hinted.insert(segment.segment);
+    // An outdated hint is written again, so that later starts find the fingerprints in it.
+    const bool is_outdated =
+        hints.lacked_fingerprints() && options.format_to_write() >= kDataFormatOfFingerprints;
+    if (summary.has_value() && !is_outdated) found.hinted.insert(segment.segment);
     return summary;
   };
   auto begin_anew = [&] {

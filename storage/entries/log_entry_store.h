@@ -65,6 +65,10 @@ class LogEntryStore : public EntryStore {
   void Visit(std::string_view after, size_t limit,
              absl::FunctionRef<void(const Summary&)> visit) const override;
   void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const override;
+  RangeSummary SummaryOfRange(Places range) const override {
+    return directory_->SummaryOfRange(range);
+  }
+  void VisitUnsettled(Places range, absl::FunctionRef<bool(const Summary&)> visit) const override;
   std::optional<Summary> SummaryOf(std::string_view object) const override;
   std::string_view NameOf(uint64_t number) const override {
     return directory_->object(number).name();

@@ -31,7 +31,14 @@ struct ObjectLogState {
   // The newest record. Only this record holds the promise and says what is chosen.
   Location newest;
   bool recovering = false;  // this replica may have forgotten votes on it; then nothing is pending
+  // This is FingerprintOf the newest value, or 0 if there is no value or its id has not been read.
+  uint64_t fingerprint = 0;
 
+  const ValueRef& newest_value() const {
+    return accepted_value.present() ? accepted_value : chosen_value;
+  }
+  EntryId newest_entry() const { return accepted_value.present() ? chosen.Next() : chosen; }
+  bool LacksFingerprint() const { return fingerprint == 0 && newest_value().present(); }
   bool pending() const { return !promised.IsNone(); }
   bool written() const { return newest.segment != SegmentNumber(); }
   bool removed() const { return written() && chosen == EntryId() && !pending() && !recovering; }

@@ -30,8 +30,9 @@ absl::Status Replay(const RecordView& view, Directory& directory) {
               view.location.segment);
   if (!record.has_value()) return absl::DataLossError("record is malformed");
   Directory::Object& object = directory.FindOrAdd(record->object);
-  const ObjectLogState state = StateOf(*record, view.location);
-  if (!Directory::GoesOn(object.state(), state))
+  const ObjectLogState previous = object.state();
+  const ObjectLogState state = StateOf(*record, view.location, previous);
+  if (!Directory::GoesOn(previous, state))
     return absl::DataLossError("record is older than the one before it");
   directory.Update(object, state);
   return absl::OkStatus();
@@ -39,20 +40,20 @@ absl::Status Replay(const RecordView& view, Directory& directory) {
 
 absl::Status ReplayRecovering(const RecordView& view, Directory& directory, bool keep_votes) {
   if (!HoldsState(view.type)) return absl::OkStatus();
-  const std::optional<StateRecord> record = DecodeState(view.payload);
+  std::optional<StateRecord> record = DecodeState(view.payload);
   if (!record.has_value()) return absl::OkStatus();
+  if (!keep_votes) {
+    record->promised = record->accepted = Ballot();
+    record->accepted_value = StoredValue();
+  }
   Directory::Object& object = directory.FindOrAdd(record->object);
-  ObjectLogState state = StateOf(*record, view.location);
+  ObjectLogState state = StateOf(*record, view.location, object.state());
   // A default object speaks for the objects without a record, and records may have been lost.
   if (IsDefaultObject(record->object) && !PLANTED_BUG(kDefaultKeptAfterLoss)) {
     state = ObjectLogState();
     state.newest = view.location;
   }
   if (state.chosen < object.state().chosen) return absl::OkStatus();
-  if (!keep_votes) {
-    state.promised = state.accepted = Ballot();
-    state.accepted_value = ValueRef();
-  }
   state.recovering = true;
   DECISION(record->object, "salvages entry {} from log segment {}, and marks it as recovering",
            state.chosen, view.location.segment);

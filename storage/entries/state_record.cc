@@ -17,7 +17,8 @@ std::string Mismatch(std::string_view object, EntryId entry, EntryId chosen) {
   return std::string(object) + " entry " + ToString(entry) + ", chosen " + ToString(chosen);
 }
 
-ObjectLogState StateOf(const StateRecord& record, const Location& at) {
+ObjectLogState StateOf(const StateRecord& record, const Location& at,
+                       const ObjectLogState& previous) {
   ObjectLogState state;
   state.chosen = record.chosen;
   state.chosen_value = RefOf(record.chosen_value, at);
@@ -26,6 +27,16 @@ ObjectLogState StateOf(const StateRecord& record, const Location& at) {
   state.accepted_value = RefOf(record.accepted_value, at);
   state.newest = at;
   state.recovering = record.recovering;
+  const EntryId entry = state.newest_entry();
+  const StoredValue& newest = entry == record.chosen ? record.chosen_value : record.accepted_value;
+  if (newest.where != StoredValue::Where::kInside) {
+    if (entry == previous.newest_entry() && state.newest_value().at == previous.newest_value().at)
+      state.fingerprint = previous.fingerprint;
+  } else if (newest.value != nullptr) {
+    state.fingerprint = FingerprintOf(record.object, entry, newest.value->id);
+  } else if (ValueView value; ParseValue(newest.bytes, &value)) {
+    state.fingerprint = FingerprintOf(record.object, entry, value.id);
+  }
   return state;
 }
 

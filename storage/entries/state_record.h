@@ -23,6 +23,7 @@ struct StateChange {
   Ballot promised, accepted;
   StoredValue value;
   bool recovering;
+  ProposalId id;  // This is the id of `value`, if there is one.
 };
 
 // Describes a value that goes inside a record. A null value is absent.
@@ -102,11 +103,13 @@ std::string Mismatch(std::string_view object, EntryId entry, EntryId chosen);
   switch (record.kind) {
     case EntryRecord::Kind::kChosen:
       state.chosen_value = RefOf(record.value, Location());
+      state.fingerprint = FingerprintOf(record.object, record.entry, record.id);
       break;
     case EntryRecord::Kind::kAccept:
       state.promised = record.promised;
       state.accepted = record.accepted;
       state.accepted_value = RefOf(record.value, Location());
+      state.fingerprint = FingerprintOf(record.object, record.entry, record.id);
       break;
     default:
       state.promised = record.promised;
@@ -128,8 +131,10 @@ std::string Mismatch(std::string_view object, EntryId entry, EntryId chosen);
           state.recovering};
 }
 
-// The state in a record that was found at `at`.
-ObjectLogState StateOf(const StateRecord& record, const Location& at);
+// Returns the state in a record that was found at `at`. The state has a fingerprint if its newest
+// value is inside the record, or was also the newest value of the object's `previous` state.
+ObjectLogState StateOf(const StateRecord& record, const Location& at,
+                       const ObjectLogState& previous = {});
 
 }  // namespace paxosstore::storage
 

@@ -139,7 +139,7 @@ bool CompareWithSegment(const std::string& hint, std::string_view slot) {
   std::multiset<std::string> expected, found;
   for (uint64_t i = 0; i < replayed.size(); ++i) {
     std::string entry;
-    EncodeHintEntry(replayed, replayed.object(i), entry);
+    EncodeHintEntry(replayed, replayed.object(i), kDataFormat, entry);
     expected.insert(entry);
   }
   std::string_view rest = std::string_view(hint).substr(kHintHeaderBytes);
@@ -312,7 +312,7 @@ TEST_F(DamagedHint, NonsenseBehindSoundChecksumsLeavesNoTrace) {
     state.newest = {header.segment, header.last_group, 1};
     directory.Update(directory.FindOrAdd("stranger"), state);
     std::string entry;
-    EncodeHintEntry(directory, directory.object(0), entry);
+    EncodeHintEntry(directory, directory.object(0), kDataFormat, entry);
     return entry;
   };
   const std::map<std::string, std::string> ends = {

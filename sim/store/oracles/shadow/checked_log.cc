@@ -107,6 +107,10 @@ class CheckedLog final : public EntryStore {
   void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const override {
     store_->VisitByPlace(from, visit);
   }
+  RangeSummary SummaryOfRange(Places range) const override { return store_->SummaryOfRange(range); }
+  void VisitUnsettled(Places range, absl::FunctionRef<bool(const Summary&)> visit) const override {
+    store_->VisitUnsettled(range, visit);
+  }
   std::optional<Summary> SummaryOf(std::string_view object) const override {
     return store_->SummaryOf(object);
   }

@@ -9,6 +9,7 @@
 #include "core/base/place.h"
 #include "core/base/slots.h"
 #include "core/paxoslog/default_object.h"
+#include "sim/store/oracles/shadow/range_summaries.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -19,6 +20,7 @@ using ObjectNameList = std::vector<std::string_view>;
 struct ExpectedListing {
   ObjectNameList names;  // ascending
   StoredObjects::Counts counts;
+  RecordedStates states;
   std::set<uint32_t> slots_with_tombstones;
   std::vector<std::pair<uint32_t, std::string_view>> expiries;
 };
@@ -30,6 +32,7 @@ bool AddToListing(std::string_view name, const LogState& log, const StoredObject
   const Value& chosen = log.chosen_value != nullptr ? *log.chosen_value : none;
   const Value& newest = log.pending.value != nullptr ? *log.pending.value : chosen;
   listing->names.push_back(name);
+  listing->states.emplace_back(name, &log);
   StoredObjects::Counts& counts = listing->counts;
   ++counts.objects;
   counts.recovering += log.recovering;
@@ -43,7 +46,8 @@ bool AddToListing(std::string_view name, const LogState& log, const StoredObject
   if (!expiries.empty()) listing->expiries.emplace_back(*expiries.begin(), name);
   return summary.chosen == log.chosen && summary.live_keys == chosen.live_keys &&
          summary.pending == !log.pending.promised.IsNone() && summary.elements == chosen.elements &&
-         summary.recovering == log.recovering && !(summary.tombstone && newest.live_keys > 0);
+         summary.voted == (log.pending.value != nullptr) && summary.recovering == log.recovering &&
+         !(summary.tombstone && newest.live_keys > 0);
 }
 
 ObjectNameList ListInPages(const StoredObjects& store, size_t limit) {
@@ -111,7 +115,8 @@ std::optional<std::string> FindWrongListing(const StoredObjects& store, const Lo
   };
   if (fields(store.counts()) != fields(expected.counts)) return "the counts are wrong";
   const std::optional<std::string> list = FindWrongList(store, expected);
-  return list.has_value() ? std::optional(*list + " is wrong") : std::nullopt;
+  return list.has_value() ? std::optional(*list + " is wrong")
+                          : FindWrongRange(store, expected.states);
 }
 
 }  // namespace paxosstore::sim
