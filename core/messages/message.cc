@@ -170,8 +170,6 @@ std::string Show(const Heartbeat& m) {
   if (!m.hears) text += ", hears nothing";
   if (!m.votes) text += ", does not vote";
   if (!m.has_room) text += ", has no room";
-  if (m.repair.is_under_way) text += ", repairs";
-  if (m.repair.slowdown > 1) text += ", slows repair " + std::to_string(m.repair.slowdown) + "x";
   return m.first ? text + ", first" : text;
 }
 

@@ -215,15 +215,6 @@ struct Heartbeat {
   WallTime shown;
   // True if the sender asks for an immediate heartbeat in reply.
   bool first = false;
-  // The state that replicas exchange in order to throttle background repair while it slows clients
-  // down (core/peers/repair_pace.h).
-  struct Repair {
-    // True if the sender is doing background repair work.
-    bool is_under_way = false;
-    // The factor by which repair should be slowed to protect the sender's clients; 1 is full speed.
-    uint32_t slowdown = 1;
-    friend bool operator==(const Repair&, const Repair&) = default;
-  } repair = {};
   // The sender's lower bound on the receiver's wall clock, derived from the receiver's earlier
   // heartbeats; nullopt if it has received none.
   std::optional<WallTime> echo = {};

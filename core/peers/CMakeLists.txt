@@ -1,3 +1,3 @@
 paxosstore_library(core_peers
-  SOURCES cluster_time.cc failure_detector.cc repair_pace.cc
+  SOURCES cluster_time.cc failure_detector.cc
   LINK core_cluster)

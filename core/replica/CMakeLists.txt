@@ -1,6 +1,6 @@
 paxosstore_library(core_replica
   SOURCES shard.cc context/backlog.cc context/boxed_options.cc context/generation_tracker.cc context/heartbeats.cc
-    context/invariants.cc context/members.cc context/peer_health.cc context/read_queries.cc
+    context/invariants.cc context/members.cc context/peer_health.cc context/read_queries.cc context/repair_share.cc
     context/shard_clock.cc context/shard_core.cc context/unanimity.cc elements/applier.cc elements/comparer.cc
     elements/copier.cc elements/donor.cc elements/element_digest.cc elements/held_entries.cc elements/invariants.cc
     elements/object_elements.cc elements/open_copies.cc membership/invariants.cc membership/moved_slot_cleaner.cc

@@ -30,6 +30,17 @@
 #include "core/replica/rows/row_requests.h"
 
 namespace paxosstore {
+namespace {
+
+// Returns whether `message` is of a kind that replicas exchange to serve a read or a write.
+bool ServesClient(const Message& message) {
+  return std::holds_alternative<RowMessage>(message.body) ||
+         std::holds_alternative<PaxosMessage>(message.body) ||
+         std::holds_alternative<ReadQuery>(message.body) ||
+         std::holds_alternative<ReadBundle>(message.body);
+}
+
+}  // namespace
 
 // Owns the parts of the shard, dispatches incoming messages to them, and routes events between
 // them.
@@ -159,7 +170,6 @@ void Shard::Impl::OnTurnEnd() {
   if (!core.failed)
     CHECK_LE(members.groups.incarnation(), MakeIncarnation(members.generations->own.value(),
                                                            core.seam.store->incarnation().value()));
-  if (core.repair.TakeNews() && !core.failed) heartbeats_.SendAll();
   objects.EndTurn();
   if (!draining_) return requests.queue.HandOutResults();
   const std::shared_ptr<bool> alive = core.alive;
@@ -437,6 +447,7 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (rejoining_.ComesBeforeBootstrap(message)) return;
   objects.inheritance.Exclude(message.excluded);
   if (core.failed) return;
+  if (ServesClient(message)) core.repair.NoteClient();
   struct Dispatch {
     Shard::Impl* shard;
     NodeId from;

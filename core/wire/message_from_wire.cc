@@ -197,7 +197,6 @@ absl::Status Read(const wire::CompareReply& in, CompareReply& out) {
 absl::Status Read(const wire::Heartbeat& in, Heartbeat& out) {
   out = {in.log_upto(), Generation(in.known()), in.known_upto(),         in.hears(),
          in.votes(),    in.has_room(),          WallTime{in.shown_ms()}, in.first()};
-  out.repair = {in.repairs(), std::max(in.repair_slowdown(), 1u)};
   if (in.echo_ms() != 0) out.echo = WallTime{in.echo_ms()};
   out.probe = Instant{in.probe_ns()};
   out.answers_probe = Instant{in.answers_probe_ns()};

@@ -291,8 +291,6 @@ struct BodyToWire {
     to.set_probe_ns(in.probe.ns);
     to.set_answers_probe_ns(in.answers_probe.ns);
     to.set_disk_delay_ms(static_cast<uint32_t>(in.disk_delay.ns / Milliseconds(1).ns));
-    to.set_repairs(in.repair.is_under_way);
-    if (in.repair.slowdown > 1) to.set_repair_slowdown(in.repair.slowdown);
   }
 };
 

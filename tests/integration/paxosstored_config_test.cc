@@ -75,7 +75,8 @@ peers { listen: "::" queue_max: "1MiB" heartbeat_every: "20ms" silent_heartbeats
 consensus { request_timeout: "5s" resend_after: "6ms" backoff: "70us" settle_after: "8ms"
             anti_entropy_every: "9ms" anti_entropy_objects: 10 queue_per_object_max: 11 queue_total_max: 12
             batch_commands_max: 13 bundle_items_max: 0 resident_max: "14MiB" copy_rate: "15MiB"
-            scrub_objects: 16 compare_size: "17KiB" inventory_rate: 19 repair_slowdown_max: 21 request_window: 20
+            scrub_objects: 16 compare_size: "17KiB" inventory_rate: 19 repair_slowdown_max: 4
+            repair_share_percent: 21 request_window: 20
             resident_objects_max: 21 apply_after: "22ms" apply_entries_max: 23 kept_entries: 24
             copies_max: 25 copy_piece_size: "26KiB" read_elements_max: 28 }
 store { segment_size: "1MiB" spare_segments: 1 group_max: "64KiB" garbage_percent_max: 30
@@ -119,7 +120,7 @@ engines { otherwise: "bitcask" rules { prefix: "t" engine: "main_delta" }
   EXPECT_EQ(config->shard->scrub_objects, 16u);
   EXPECT_EQ(config->shard->compare_bytes, 17u << 10);
   EXPECT_EQ(config->shard->inventory_rate, 19u);
-  EXPECT_EQ(config->shard->repair_slowdown_max, 21u);
+  EXPECT_EQ(config->shard->repair_share_percent, 21u);
   EXPECT_EQ(config->shard->request_window, 20u);
   EXPECT_EQ(config->shard->resident_objects_max, 21u);
   EXPECT_EQ(config->shard->apply_after, Milliseconds(22));

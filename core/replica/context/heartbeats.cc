@@ -74,7 +74,6 @@ void Heartbeats::Send(NodeId node, bool asks, bool probes, Instant answers_probe
   beat.echo = members_->wall_clock.ClockOf(node);
   beat.shown = core_->seam.clock->WallNow();
   beat.first = asks || !members_->health.HasMet(node);
-  beat.repair = core_->repair.Say(core_->Now());
   if (probes) beat.probe = members_->health.BeginProbe(node);
   beat.answers_probe = answers_probe;
   beat.disk_delay = core_->backlog.DiskDelay();
@@ -83,7 +82,6 @@ void Heartbeats::Send(NodeId node, bool asks, bool probes, Instant answers_probe
 
 void Heartbeats::Receive(NodeId from, Generation generation, const Heartbeat& beat) {
   members_->Receive(from, generation, beat);
-  core_->repair.Receive(core_->Now(), from, beat.repair);
   // A replica that believes its messages are not arriving refuses its clients, so it must learn at
   // once that they arrive again.
   const bool is_back = told_unheard_.contains(from) && !PLANTED_BUG(kReturnAwaitsHeartbeat);

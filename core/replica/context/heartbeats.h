@@ -1,8 +1,7 @@
 // Each replica sends a heartbeat to each of its neighbours (nodes with which it shares objects)
 // once a second, and more often after a start. A heartbeat says that the sender is alive, whether
 // it receives the neighbour's messages, whether it votes and has disk space, what its clock shows,
-// how repair should be throttled (core/peers/repair_pace.h), and how much of its log is durable. It
-// also says what the sender remembers about the receiver.
+// and how much of its log is durable. It also says what the sender remembers about the receiver.
 //
 // The last part reveals an outdated disk: an old copy of the data directory, a directory that was
 // not mounted for a while, or a truncated log. Such a disk looks intact by itself, but the other

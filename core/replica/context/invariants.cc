@@ -15,6 +15,12 @@ namespace paxosstore {
 void ShardCore::CheckInvariants() const {
   CHECK_EQ(turn_depth, 0);
   backlog.CheckInvariants();
+  repair.CheckInvariants();
+}
+
+void RepairShare::CheckInvariants() const {
+  CHECK_EQ(meters_, 0);
+  CHECK_EQ(is_active_, !steps_.empty());
 }
 
 void Backlog::CheckInvariants() const {

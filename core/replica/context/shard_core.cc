@@ -1,16 +1,11 @@
 #include "core/replica/context/shard_core.h"
 
-#include <algorithm>
+#include <utility>
 
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
 
 namespace paxosstore {
-namespace {
-
-constexpr Duration kPieceMax = Milliseconds(20);
-
-}  // namespace
 
 ShardCore::ShardCore(ShardContext context, const ShardOptions& settings, ShardEvents* listener)
     : engine(context.engine),
@@ -20,15 +15,6 @@ ShardCore::ShardCore(ShardContext context, const ShardOptions& settings, ShardEv
       events(listener),
       alive(std::make_shared<bool>(true)) {
   seam.engine = &engine;
-}
-
-Duration ShardCore::RestAfterRepair(Duration took, Duration least) {
-  // A long repair step has mostly waited for a disk or a node, so at most kPieceMax of `took`
-  // counts as work.
-  const Duration work = std::max(std::min(took, kPieceMax), least);
-  const Duration more = repair.TimeFor(Now(), work) - work;
-  if (more > Duration()) ++stats.repairs_slowed;
-  return std::max(least - took, Duration()) + more;
 }
 
 SliceQueue ShardCore::NewSliceQueue() {

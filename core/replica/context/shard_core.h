@@ -11,8 +11,8 @@
 
 #include "core/base/slice_queue.h"
 #include "core/elements/double_buffered_engine.h"
-#include "core/peers/repair_pace.h"
 #include "core/replica/context/backlog.h"
+#include "core/replica/context/repair_share.h"
 #include "core/replica/context/shard_context.h"
 #include "core/replica/context/shard_metrics.h"
 #include "core/replica/context/shard_options.h"
@@ -81,9 +81,6 @@ struct ShardCore {
   // Returns a new id for matching a query with its replies. Ids are never reused, not even after a
   // restart.
   uint64_t NextRound() { return ++last_round; }
-  // Returns how long to pause after a step of background repair that lasted `took`. The step and
-  // the pause together last at least `least`, and longer while repair is throttled for clients.
-  Duration RestAfterRepair(Duration took, Duration least);
   // Stops the shard permanently. After a failure the store may or may not have the last writes, so
   // no state in memory may be trusted or sent any more.
   void Fail(absl::Status status);
@@ -102,7 +99,7 @@ struct ShardCore {
   // Returns a queue whose slices run as tasks of the shard (see Guarded).
   SliceQueue NewSliceQueue();
 
-  // Checks that no task of the shard (Turn) is in progress, and the invariants of `backlog`.
+  // Checks that no task of the shard (Turn) is in progress, and the invariants of its members.
   void CheckInvariants() const;
 
   // Wraps the engine of the host. `seam.engine` points here.
@@ -119,7 +116,7 @@ struct ShardCore {
   // state.
   ShardStats stats;
   ShardMetrics metrics;
-  RepairPace repair{options.repair_slowdown_max, options.heartbeat_every * 2};
+  RepairShare repair{this};
   Backlog backlog{this};
   uint64_t last_round = 0;
   // The sequence number of this replica's latest Paxos proposal; 0 if it has made none since the

@@ -45,8 +45,8 @@ struct ShardOptions {
   // before it is garbage-collected.
   Duration tombstone_lifetime = Seconds(30);
   // The most objects per second that are checked against the other replicas after a lost disk or a
-  // membership change.
-  uint32_t inventory_rate = 10'000;
+  // membership change. The default is no limit in practice.
+  uint32_t inventory_rate = 100'000'000;
   // The bytes of storage engine data that are compared with other replicas in each background step.
   uint32_t compare_bytes = 256 << 10;
   // The most requests that may wait for one object. More are refused at once.
@@ -85,11 +85,12 @@ struct ShardOptions {
   uint32_t copy_piece_bytes = 128 << 10;
   // No background copy of an object from other replicas starts while this many copies are running.
   uint32_t copies_max = 16;
-  // The rate limit for copying objects that no request waits for.
-  uint64_t copy_bytes_per_second = 16 << 20;
-  // The largest factor by which repair is throttled while it slows clients down
-  // (core/peers/repair_pace.h). The value 1 disables throttling.
-  uint32_t repair_slowdown_max = 16;
+  // The rate limit for copying an object that no request waits for. The default is no limit in
+  // practice.
+  uint64_t copy_bytes_per_second = uint64_t{1} << 40;
+  // The percentage of the shard's time that background repair gets however busy the clients are
+  // (repair_share.h).
+  uint32_t repair_share_percent = 25;
   // Damaged files are kept until their content is restored from other replicas. If they exceed this
   // size, the shard stops.
   uint64_t quarantine_bytes_max = uint64_t{4} << 30;

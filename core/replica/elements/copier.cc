@@ -6,6 +6,7 @@
 
 #include "core/base/buggify.h"
 #include "core/base/check.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
@@ -189,10 +190,25 @@ void Copier::OnTimer() {
           ExponentialBackoff{.first = {}, .most = core_->options.resend_after}.After(
               object->engine.copying->timeout);
     }
-    if (again || !TakeOwnEntries(*object)) AskDonor(*object, again);
+    again ? AskDonor(*object, again) : ResumeInShare(*object);
     if (core_->failed) return;
   }
   if (!copies_->list().empty()) Arm(next - now);
+}
+
+// Ends a deliberate pause. A copy that no request waits for continues as a step of repair.
+void Copier::ResumeInShare(Object& object) {
+  const auto resume = [this](Object& paused) {
+    const RepairShare::Meter meter(&core_->repair);
+    if (!TakeOwnEntries(paused)) AskDonor(paused);
+  };
+  if (object.AwaitsCopy() || core_->repair.MayRunNow()) return resume(object);
+  Pause(object, core_->options.resend_after * 16);
+  core_->repair.Run([this, resume, name = object.name] {
+    Object* const paused = objects_->Find(name);
+    if (paused != nullptr && paused->IsCopying() && paused->engine.copying->round == 0)
+      resume(*paused);
+  });
 }
 
 // Advances the copy with entries from the local log. Returns false if a donor has to be asked
@@ -239,6 +255,7 @@ void Copier::Receive(NodeId from, const ElementsReply& reply) {
                     "discards the elements from node {}: query {} is not among {} to {}", from,
                     reply.round, copying.first_round, copying.round);
   copying.donor = group.IndexOf(from);
+  const RepairShare::Meter meter(&core_->repair);
   Take(*object, reply);
 }
 
@@ -304,6 +321,7 @@ void Copier::Import(Object& object, const ElementCopy::Step& step, uint64_t byte
   SOMETIMES(kCopyImported);
   SOMETIMES_IF(is_second, kCopyImportedBeside);
   object.engine.has_data = true;
+  Spend(kElementWriteCost, step.batch.ops.size());
   absl::Status imported = core_->engine.Import(object.name, step.batch, step.progress);
   if (!imported.ok()) return core_->Fail(std::move(imported));
   core_->backlog.OnApplied(object.name, step.batch);
@@ -350,7 +368,7 @@ void Copier::AskOn(Object& object, uint64_t bytes) {
   if (copying.wanted && !copying.copy.between_passes()) return AskDonor(object);
   const Duration least = Nanoseconds(static_cast<int64_t>(
       bytes * 1'000'000'000 / std::max<uint64_t>(core_->options.copy_bytes_per_second, 1)));
-  Pause(object, copying.wanted ? Duration() : core_->RestAfterRepair({}, least));
+  Pause(object, copying.wanted ? Duration() : least);
 }
 
 void Copier::Pause(Object& object, Duration pause) {

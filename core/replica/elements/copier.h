@@ -57,6 +57,7 @@ class Copier {
   void OnTimer();
   // Continues the copy with entries from the local log. Returns false if the log has none that
   // advance the copy.
+  void ResumeInShare(Object& object);
   bool TakeOwnEntries(Object& object);
   void Take(Object& object, const ElementsReply& reply);
   void Import(Object& object, const ElementCopy::Step& step, uint64_t bytes);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/buggify.h"
+#include "core/base/cost.h"
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
@@ -20,17 +21,22 @@ constexpr auto kUnderwayMax = THRESHOLD(kDonorQueueBytes, uint64_t{1} << 20);
 
 }  // namespace
 
-// A replica that was away asks for many objects at once, and again if no answer comes. Answering
-// all of those queries would starve other work, and most answers would arrive too late.
+// A replica asks again if no answer comes. Such a query replaces the one that is still waiting, so
+// that the queue stays bounded.
 void Donor::Receive(NodeId from, const ElementsQuery& query) {
-  const Instant began = core_->Now();
-  if (rested_at_ - began > kOwedMax || core_->seam.network->Underway(from) > kUnderwayMax)
-    return DECISION(query.object, "is too busy to give node {} elements", from);
-  Answer(from, query);
-  rested_at_ = std::max(rested_at_, began) + std::min(core_->Now() - began, kAnswerMax) * 2;
+  if (core_->repair.MayRunNow()) return Answer(from, query);
+  const auto added = waiting_.insert_or_assign({from, query.object, query.since}, query);
+  if (!added.second) return;
+  core_->repair.Run([this, from, place = added.first] {
+    const ElementsQuery newest = std::move(waiting_.extract(place).mapped());
+    if (members_->groups.Share(from, newest.object)) Answer(from, newest);
+  });
 }
 
 void Donor::Answer(NodeId from, const ElementsQuery& query) {
+  if (core_->seam.network->Underway(from) > kUnderwayMax)
+    return DECISION(query.object, "is too busy to give node {} elements", from);
+  const RepairShare::Meter meter(&core_->repair);
   Object* object = objects_->Get(query.object);
   if (object == nullptr) return;
   ElementsReply reply;
@@ -95,6 +101,7 @@ bool Donor::AddPiece(Object& object, const ElementsQuery& query, ElementsReply* 
     copier_->Replace(object, piece.status());
     return true;
   }
+  Spend(kElementReadCost, piece->changes.size());
   reply->version = piece->version;
   reply->changes = std::move(piece->changes);
   reply->finished = !CROSSES(kCopyPieceBytes, !piece->finished);

@@ -56,9 +56,7 @@ void Copier::CheckInvariants() const {
   for (const Object* object : copied_) CHECK_GT(object->engine.unflushed_copies, 0u);
 }
 
-void Donor::CheckInvariants() const {
-  CHECK_LE(rested_at_, core_->Now() + kOwedMax + kAnswerMax * 2);
-}
+void Donor::CheckInvariants() const { CHECK(waiting_.empty() || !core_->repair.MayRunNow()); }
 
 void Comparer::CheckInvariants() const {
   if (piece_.round == 0) return;

@@ -12,9 +12,7 @@
 namespace paxosstore {
 namespace {
 
-// Queued copies start after a pause of at least kRestLeast. At most kLookedAtOnce objects are
-// examined at a time.
-constexpr Duration kRestLeast = Milliseconds(2);
+// One step of repair examines at most this many of the objects that wait for a copy.
 constexpr auto kLookedAtOnce = THRESHOLD(kQueuedCopies, 32);
 // FindMissing reads this many entries of the store's directory, which is in memory, at a time.
 constexpr auto kSearchedAtOnce = THRESHOLD(kSearchedObjects, size_t{1024});
@@ -84,16 +82,14 @@ void ObjectElements::OnTimer() {
 
 void ObjectElements::CopyNextSoon() {
   if (std::exchange(copies_next_, true) || PLANTED_BUG(kBehindUntilAsked)) return;
-  core_->seam.executor->After(
-      std::max(rested_at_ - core_->Now(), kRestLeast), core_->Guarded([this] {
-        if (copies.HasNext()) rested_at_ = core_->Now() + core_->RestAfterRepair({}, kRestLeast);
-        for (int i = 0; i < kLookedAtOnce && copies.HasNext() && !core_->failed; ++i) {
-          if (Object* object = objects_->Get(copies.TakeNext()))
-            copier.Prepare(*object, /*wanted=*/false);
-        }
-        copies_next_ = false;
-        if (copies.HasNext()) CopyNextSoon();
-      }));
+  core_->repair.Run([this] {
+    for (int i = 0; i < kLookedAtOnce && copies.HasNext() && !core_->failed; ++i) {
+      if (Object* object = objects_->Get(copies.TakeNext()))
+        copier.Prepare(*object, /*wanted=*/false);
+    }
+    copies_next_ = false;
+    if (copies.HasNext()) CopyNextSoon();
+  });
 }
 
 // Returns whether the object is behind, for an object that OnTimer has not examined yet.
@@ -126,8 +122,7 @@ void ObjectElements::FindMissing(std::string after) {
     if (held == nullptr || !held->IsCopying()) copies.Enqueue(after);
   });
   finds_missing_ = seen >= kSearchedAtOnce;
-  if (finds_missing_)
-    core_->seam.executor->After(kRestLeast, core_->Guarded([this, after] { FindMissing(after); }));
+  if (finds_missing_) core_->repair.Run([this, after] { FindMissing(after); });
 }
 
 bool ObjectElements::IsRestoring() const {

@@ -72,7 +72,6 @@ class ObjectElements final : public ObjectListener {
   ObjectList<ApplyTag> unapplied_;
   bool armed_ = false, copies_next_ = false;
   bool finds_missing_ = false;
-  Instant rested_at_;
 };
 
 }  // namespace paxosstore

@@ -15,7 +15,6 @@ namespace paxosstore {
 namespace {
 
 constexpr auto kSweptAtOnce = THRESHOLD(kSweptObjects, size_t{512});
-constexpr Duration kStepLeast = Milliseconds(2);
 
 struct Listing {
   std::vector<std::string> names;   // ascending
@@ -68,7 +67,6 @@ bool MovedSlotCleaner::MayGoOn() {
 // assumed to know what was chosen.
 void MovedSlotCleaner::DropElements() {
   if (!MayGoOn()) return;
-  step_began_ = core_->Now();
   StorageEngine& engine = *core_->seam.engine;
   Listing listing = ListAfter(cursor_, *core_->seam.store, engine, kSweptAtOnce);
   std::vector<std::string>& names = listing.names;
@@ -118,9 +116,7 @@ void MovedSlotCleaner::RemoveFromLog(const std::vector<std::string>& names, bool
     in_flight_ = false;
     sweeping_ = CROSSES(kSweptObjects, !last);
     if (last && !some_were_busy_) done_in_ = begun_in_;
-    if (last) return;
-    core_->seam.executor->After(core_->RestAfterRepair(core_->Now() - step_began_, kStepLeast),
-                                core_->Guarded([this] { DropElements(); }));
+    if (!last) core_->repair.Run([this] { DropElements(); });
   }));
 }
 

@@ -54,7 +54,6 @@ class MovedSlotCleaner {
   bool sweeping_ = false, in_flight_ = false;
   bool some_were_busy_ = false;
   std::string cursor_;
-  Instant step_began_;
 };
 
 }  // namespace paxosstore

@@ -131,8 +131,7 @@ void StateTransfer::OnRead(std::string name, bool read) {
 
 void StateTransfer::Rest() {
   const Duration took = core_->Now() - read_at_;
-  Later(least_.has_value() ? core_->RestAfterRepair(took, *least_) : Duration(),
-        &StateTransfer::ReadSome);
+  Later(least_.has_value() ? *least_ - took : Duration(), &StateTransfer::ReadSome);
 }
 
 void StateTransfer::Finish() {

@@ -34,12 +34,9 @@ constexpr Duration kForQueue = Milliseconds(1);
 // that it may compare.
 constexpr auto kPassedOverMax = THRESHOLD(kForeignObjects, size_t{16});
 
-// Returns the number of objects in an accelerated step, which shrinks while repair is throttled.
-// Pauses between steps reduce how many clients wait. Only smaller steps reduce how long they wait.
+// Returns the number of objects in an accelerated step.
 size_t ObjectsOfHurriedStep(ShardCore& core) {
-  const size_t most = size_t{core.options.anti_entropy_objects} * 2;
-  if (PLANTED_BUG(kSlowedStepsStayLarge)) return most;
-  return std::max(most / core.repair.Slowdown(core.Now()), std::min(most, kReadAtOnce.value()));
+  return size_t{core.options.anti_entropy_objects} * 2;
 }
 
 // Merges `found` into ShardStats::recovering, and removes the objects that have been recovered.
@@ -126,14 +123,6 @@ void AntiEntropy::Read(VersionDigest digest, size_t left) {
   digest.upto = page.upto;
   UseMemory(page.items);
   std::ranges::move(page.items, std::back_inserter(digest.items));
-  // A slowdown may have begun while the step was being read. The rest is left to the next step.
-  const size_t usual = core_->options.anti_entropy_objects;
-  if (digest.items.size() > usual && digest.items.size() > ObjectsOfHurriedStep(*core_)) {
-    round_.expected += static_cast<int64_t>(digest.items.size() - usual);
-    digest.items.resize(usual);
-    digest.upto = digest.items.back().object;
-    return SendDigest(std::move(digest), /*last=*/false);
-  }
   if (page.last || left == 0) return SendDigest(std::move(digest), page.last);
   GoOn(begun, [this, left, rest = std::move(digest)]() mutable { Read(std::move(rest), left); });
 }
@@ -448,23 +437,13 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
 // Starts the next step early. This is done if there is much to repair, if that is not known yet, or
 // if the round is overdue. The next step waits only until the repairs of this step are durable,
 // plus a pause, so repair keeps pace with the links and the disk but never outruns them.
-//
-// The throttle stretches only the share of the step that repaired the `found` objects. So the sum
-// of its pauses depends on the damage, and not on how many keys clients create meanwhile.
 void AntiEntropy::HurryOn(uint32_t found) {
   SOMETIMES(kAntiEntropyHurried);
   step_.hurried = true;
   core_->seam.store->Barrier([this, found, alive = core_->alive,
                               number = step_.number](const absl::Status& durable) {
     if (!*alive || core_->failed || !durable.ok()) return;
-    // `took` is how long the peer and the disk were busy with the step.
-    const Duration took = core_->Now() - step_.begun;
-    const auto objects = std::max<int64_t>(ObjectsOfHurriedStep(*core_), found);
-    const Duration repairing =
-        MUTATE(kComparisonThrottled, took * int64_t{found} / objects, took * 2);
-    const Duration rest = found == 0 && !PLANTED_BUG(kComparisonThrottled)
-                              ? took
-                              : took + core_->RestAfterRepair(repairing, repairing);
+    const Duration rest = core_->Now() - step_.begun;
     DECISION_IF(found > 0, kWholeNode, "hurries anti-entropy: the next step follows in {}", rest);
     core_->seam.executor->After(rest, core_->Guarded([this, number] {
       if (number == step_.number) NextStep();

@@ -145,14 +145,13 @@ void Inventory::BeginSome() {
     round_->begun = *next;
   }
   const bool last = round_->open.upper_bound(round_->begun) == round_->open.end();
-  const Duration least = Seconds(1) * objects / std::max(core_->options.inventory_rate, 1u);
   auto go_on = [this, last, among = members_->configuration.id] {
     if (round_ == nullptr || among != members_->configuration.id) return;
     if (!last) return BeginSome();
     round_->resting = false;
     Continue();
   };
-  core_->seam.executor->After(core_->RestAfterRepair({}, least), core_->Guarded(go_on));
+  core_->repair.RunAfterObjects(static_cast<uint64_t>(objects), go_on);
   Continue();
 }
 

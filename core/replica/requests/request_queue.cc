@@ -116,7 +116,7 @@ void RequestQueue::Finish(OpPtr op, Result result) {
   if (const ObjectGate* const gate = core_->seam.gate) gate->Review(op->request, result);
   const Instant now = core_->TimeOfTurn();
   const Instant arrived = op->deadline - core_->options.request_timeout;
-  core_->repair.NoteRequest(now, now - arrived);
+  core_->repair.NoteClient();
   if (is_measured && op->writes && op->proposed_at.has_value()) {
     core_->metrics.queue.Record(*op->proposed_at - arrived);
     core_->metrics.consensus.Record(now - *op->proposed_at);

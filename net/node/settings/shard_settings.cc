@@ -89,8 +89,8 @@ void BindAntiEntropy(const Io& io, const Host& host, ShardOptions* shard) {
   io.Size("compare_size", host.Bound(4 * kKiB, uint64_t{1}), 64 * kMiB, &shard->compare_bytes);
   io.Number("inventory_rate", 1, 100 * kMillion, &shard->inventory_rate);
   // The default is not written: older versions, which the simulator can run, do not know the field.
-  if (Io::kReads || shard->repair_slowdown_max != ShardOptions().repair_slowdown_max)
-    io.Number("repair_slowdown_max", 1, 1000, &shard->repair_slowdown_max);
+  if (Io::kReads || shard->repair_share_percent != ShardOptions().repair_share_percent)
+    io.Number("repair_share_percent", 1, 100, &shard->repair_share_percent);
 }
 
 template <typename Io>

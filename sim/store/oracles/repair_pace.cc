@@ -1,12 +1,10 @@
-// Oracle "repair keeps its pace": background repair covers everything, and is no faster or slower
-// than the settings and the clients allow (core/peers/repair_pace.h).
+// Oracle "repair keeps its pace": background repair covers everything, and is no faster than the
+// settings allow.
 //
 // 1. Each step of anti-entropy reaches another member of every group of the replica.
-// 2. While any member asks for a slowdown, no step is larger than a usual one.
-// 3. A replica that has had no requests for some seconds asks for no slowdown.
-// 4. While a replica fetches all objects at `inventory_rate`, anti-entropy does not speed up and
+// 2. While a replica fetches all objects at `inventory_rate`, anti-entropy does not speed up and
 //    overtake that fetch.
-// 5. A state transfer obeys `inventory_rate`, unless it has to catch up with new keys.
+// 3. A state transfer obeys `inventory_rate`, unless it has to catch up with new keys.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -21,11 +19,8 @@
 namespace paxosstore::sim {
 namespace {
 
-// A slowdown never reduces a step of anti-entropy below this many objects.
+// A listing of up to this many objects fits into one page.
 constexpr size_t kSmallStepObjects = 32;
-// A replica recomputes the slowdown from its clients' latencies at its first heartbeat after this
-// time.
-constexpr Duration kJudgeInterval = Seconds(1);
 
 class RepairPaceRules final : public Oracle {
  public:
@@ -64,16 +59,12 @@ class RepairPaceRules final : public Oracle {
     }
     Peer& peer = peers[hop.from];
     peer.heard_at = Now();
-    peer.slowdown = beat->repair.slowdown;
     const bool helps = beat->hears && beat->votes;
     if (!helps || !peer.helps_since.has_value())
       peer.helps_since = helps ? std::optional(Now()) : std::nullopt;
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
-    if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {
-      if (beat->repair.slowdown > 1) CheckHasClients(hop, message);
-    }
     const auto* digest = std::get_if<VersionDigest>(&message.body);
     if (digest == nullptr) return;
     Replica& replica = replicas_[{hop.from, hop.shard}];
@@ -85,14 +76,12 @@ class RepairPaceRules final : public Oracle {
       CheckNoHurry(hop, message, replica);
     }
     replica.told.insert(hop.to);
-    CheckSize(hop, message, digest->items.size(), replica);
   }
 
  private:
   // What the last heartbeat of another member has said.
   struct Peer {
     Instant heard_at;
-    uint32_t slowdown = 1;
     // Since this time, all heartbeats of the member have said that it votes and receives this
     // replica's messages.
     std::optional<Instant> helps_since;
@@ -103,9 +92,6 @@ class RepairPaceRules final : public Oracle {
     uint64_t round = 0;
     std::set<NodeId> told;
     std::optional<Instant> last_step_at, step_before_at;
-    uint64_t requests = 0;
-    // The replica has finished no request since this time.
-    Instant requests_since;
     Instant members_since;
   };
 
@@ -123,31 +109,7 @@ class RepairPaceRules final : public Oracle {
     }
   }
 
-  void CheckSize(const Hop& hop, const Message& message, size_t objects, const Replica& replica) {
-    if (objects <= std::max<size_t>(settings_.anti_entropy_objects, kSmallStepObjects) + 1) return;
-    for (const auto& [node, peer] : replica.peers) {
-      if (peer.slowdown < 2 || !IsFresh(peer)) continue;
-      FailSend(hop, "takes a large step, although n" + ToString(node) + " asks for a slowdown",
-               message);
-    }
-  }
-
-  void CheckHasClients(const Hop& hop, const Message& message) {
-    Replica& replica = replicas_[{hop.from, hop.shard}];
-    const ShardStats stats = cluster().replica(hop.from, hop.shard).process().stats();
-    const uint64_t requests = stats.reads + stats.writes + stats.refused + stats.unknown;
-    if (std::exchange(replica.requests, requests) != requests ||
-        cluster().health().Among({hop.from}, replica.requests_since) != NodeFault::kNone) {
-      replica.requests_since = Now();
-    }
-    // The slowdown ends only at the second recomputation, because the first one still sees the last
-    // requests.
-    const Duration bound = (kJudgeInterval + settings_.heartbeat_every) * 9 / 4;
-    if (Now() - replica.requests_since > bound)
-      FailSend(hop, "has no clients, but asks for a slowdown", message);
-  }
-
-  // Checks rule 4. The step that follows a rejoin may come just before a regular step, so only
+  // Checks rule 2. The step that follows a rejoin may come just before a regular step, so only
   // three steps in quick succession count as a violation.
   void CheckNoHurry(const Hop& hop, const Message& message, Replica& replica) {
     const std::optional<Instant> third_last =
@@ -177,9 +139,8 @@ class RepairPaceRules final : public Oracle {
   const ShardOptions& settings_ = *cluster().options().shard;
   std::map<std::pair<NodeId, ShardId>, Replica> replicas_;
 };
-STORE_ORACLE(
-    RepairPaceRules, "repair keeps its pace",
-    "Background repair covers all groups, obeys its rate limits, and slows down for clients.");
+STORE_ORACLE(RepairPaceRules, "repair keeps its pace",
+             "Background repair covers all groups and obeys its rate limits.");
 
 }  // namespace
 }  // namespace paxosstore::sim

@@ -31,7 +31,7 @@ ORACLE_PROMISE(kInterruptionsName, "interrupted requests go on",
                "After lost messages or the stop of a proposer, a request ends within a few "
                "resends, and a pending entry is settled.");
 ORACLE_PROMISE(kThrottleName, "repair yields to clients",
-               "Repair slows down while clients are much slower than usual, and only then.");
+               "Repair takes its share of a node that clients use, and more of an unused one.");
 
 // Reads all keys of each object that clients have used, at one replica or at all of them, and adds
 // the reads to the history as operations of client 0. The run fails if a healthy replica cannot
@@ -62,10 +62,12 @@ bool HasIdealTiming(const WorldOptions& options);
 // REQUIRES: the clients have stopped, and there is one shard.
 void RunPathsPhase(World& world, NodeId absent);
 
-// Keeps reading over fast and slow links, before and after node 3 has lost its disk. The run fails
-// unless repair is throttled exactly while the reads are slow. The repair may outlast the phase.
+// Lets node 3 copy some hashes after a lost disk, once without clients and once with them. The run
+// fails unless the clients slow the copies down, and by no more than the share of repair allows.
+// The times are judged only if ShardOptions::copy_piece_bytes is kThrottlePhasePieceBytes.
 // REQUIRES: the clients have stopped, and there are three nodes with one shard.
 void RunThrottlePhase(World& world, StoreInjector& injector);
+inline constexpr uint32_t kThrottlePhasePieceBytes = 8 << 10;
 
 // Loses messages or pauses the proposer at a random step of a request for a new key, many times.
 // REQUIRES: the clients have stopped, and there is one shard.

@@ -195,9 +195,7 @@ void RepairPhase::Run() {
   // The objects that were created during an inventory are recovered right after it. The bound
   // leaves no time to wait for anti-entropy, whose rounds may take minutes.
   const BackgroundTimes times = BackgroundTimesOf(world_);
-  const Duration after_inventory =
-      Seconds(1) +
-      (times.inventory + times.copy) * 4 * int64_t{world_.options().shard->repair_slowdown_max};
+  const Duration after_inventory = Seconds(1) + (times.inventory + times.copy) * 4;
   Await(spec_.damage == Damage::kLostDisk ? after_inventory : RepairTimeMax(),
         [&] { return FindRecovering(); });
   world_.set_on_message(nullptr);
@@ -290,13 +288,6 @@ void RepairPhase::StartLoad() {
   load_.emplace(&world_, writer_, spec_.pause,
                 spec_.load == Load::kHotKey ? HotWrite : NewKeyWrite);
   if (spec_.load == Load::kHotKey) return;
-  if (spec_.damage == Damage::kMissedWrites && world_.options().shard->repair_slowdown_max > 1) {
-    // Slow disks make the writes slower than usual, so that the replicas throttle their repair.
-    for (const NodeId node : world_.nodes())
-      injector_.Inject(
-          {.at = world_.now(), .kind = faults::kSlowDisk, .node = node, .least = Milliseconds(8)});
-    world_.RunFor(BackgroundTimesOf(world_).anti_entropy_round * 2);
-  }
   const BackgroundTimes times = BackgroundTimesOf(world_);
   if (spec_.damage == Damage::kMissedWrites) world_.RunFor(times.anti_entropy_round);
   if (spec_.damage == Damage::kLogRot) world_.RunFor(times.scrub_round);
@@ -421,8 +412,7 @@ Duration RepairPhase::RepairTimeMax() {
   Duration rounds = times.anti_entropy_round;
   if (spec_.damage == Damage::kLogRot) rounds = rounds + times.scrub_round;
   if (spec_.damage == Damage::kWrongElement) rounds = rounds + times.compare_round;
-  const int64_t slowdown = world_.options().shard->repair_slowdown_max;
-  return kRepairSlack + rounds * 2 + (times.inventory + times.copy) * 4 * slowdown;
+  return kRepairSlack + rounds * 2 + (times.inventory + times.copy) * 4;
 }
 
 RepairPhase::Problem RepairPhase::FindDifference(const std::string& object) {

@@ -115,7 +115,6 @@ void DrawRepairPhase(RandomStream& random, Scenario* scenario) {
   // The restarts of the failover phase could bring a wrong element back before its repair is
   // durable.
   if (scenario->repair.damage == RepairSpec::Damage::kWrongElement) scenario->failover = false;
-  world.shard->repair_slowdown_max = 1;  // A slower repair would need a much longer phase.
   // A scrubber that reads only a few bytes in each step would also need a much longer phase.
   if (scenario->repair.damage == RepairSpec::Damage::kLogRot)
     scenario->thresholds.erase("ScrubbedBytes");

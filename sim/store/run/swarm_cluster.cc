@@ -117,7 +117,7 @@ void DrawRepair(SettingDraws& draw, ShardOptions* shard) {
   draw.Scaled(&shard->scrub_objects, 1, 4);
   draw.Scaled(&shard->compare_bytes, 64, 8);
   draw.Scaled(&shard->inventory_rate, 100, 6);
-  draw.Scaled(&shard->repair_slowdown_max, 1, 4);
+  draw.Scaled(&shard->repair_share_percent, 6, 4);
 }
 
 // These settings decide how elements get into the engines, and from replica to replica.

@@ -27,7 +27,7 @@ constexpr Focus kFocuses[] = {
     {2, DrawLostDiskRun},
     {3, DrawDamageRun},
     {8, DrawWideBundlesRun, /*keeps_faults=*/true},
-    {1, DrawThrottledRepairRun},
+    {1, DrawMissedWritesRun},
     {2, DrawReplacedMachineRun},
     {3, DrawSlowCopiesRun},
     {2, DrawMissedWakeUpsRun},

@@ -48,7 +48,7 @@ void DrawLargeValuesRun(RandomStream& random, Scenario* scenario);
 // These functions change the scenario to stress disk damage and its repair. Defined in
 // swarm_focus_repair.cc.
 void DrawBusyRepairRun(RandomStream& random, Scenario* scenario);
-void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario);
+void DrawMissedWritesRun(RandomStream& random, Scenario* scenario);
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario);
 void DrawSlowCopiesRun(RandomStream& random, Scenario* scenario);
 void DrawDamageRun(RandomStream& random, Scenario* scenario);

@@ -7,8 +7,7 @@
 
 namespace paxosstore::sim {
 
-// A node restarts again and again and catches up, while the disks of the others become slow. There
-// are enough requests before that for the replicas to learn how long one usually takes.
+// A node restarts again and again and catches up, while the disks of the others become slow.
 void DrawBusyRepairRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;
@@ -41,8 +40,9 @@ void DrawBusyRepairRun(RandomStream& random, Scenario* scenario) {
   scenario->idle = true;
 }
 
-// A node misses writes in the repair phase, while repair is throttled and new keys keep coming.
-void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario) {
+// A node misses writes in the repair phase, while anti-entropy takes small steps and new keys keep
+// coming.
+void DrawMissedWritesRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, 3);
   WorldOptions& world = scenario->world;
   *world.shard = {.heartbeat_every = Milliseconds(125),
@@ -56,8 +56,7 @@ void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario) {
                         .mix = {{"set", 1}, {"get", 9}},
                         .think = Milliseconds(3),
                         .sticky = {}};
-  // The replicas learn their usual latency only once the repair after their start has ended.
-  scenario->fault_time = Milliseconds(2500);
+  scenario->fault_time = Milliseconds(600);
   scenario->event_budget = 100'000;
   scenario->grace = Milliseconds(100);
   scenario->idle = true;
@@ -69,7 +68,7 @@ void DrawThrottledRepairRun(RandomStream& random, Scenario* scenario) {
 void DrawLostDiskRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, random.Below(4) == 0 ? 6 : 3);
   WorldOptions& world = scenario->world;
-  ShardOptions& shard = *world.shard = {.repair_slowdown_max = 1};
+  ShardOptions& shard = *world.shard = {};
   scenario->workload = {.clients = 4, .objects = 30, .hot = {}};
   scenario->fault_time = Milliseconds(600);
   scenario->idle = true;

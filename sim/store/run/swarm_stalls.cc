@@ -134,8 +134,9 @@ void DrawIdealRun(RandomStream& random, Scenario* scenario) {
   SetShape(scenario, kNodes[random.Below(std::size(kNodes))]);
   WorldOptions& world = scenario->world;
   const bool unanimous_writes = world.shard->unanimous_writes;
-  *world.shard = {
-      .unanimous_writes = unanimous_writes, .anti_entropy_objects = 16, .inventory_rate = 50};
+  *world.shard = {.unanimous_writes = unanimous_writes,
+                  .anti_entropy_objects = 16,
+                  .copy_piece_bytes = kThrottlePhasePieceBytes};
   scenario->thresholds.clear();
   world.store.group_bytes_max = storage::StoreOptions().group_bytes_max;
   world.store.segment_bytes = 256 << 10;

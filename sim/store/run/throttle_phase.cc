@@ -1,13 +1,17 @@
-// The phase of a run that checks when repair slows down for clients (end_phases.h). A replica needs
-// thousands of requests to learn their usual latency, which the clients of a run do not send.
-#include <algorithm>
+// The phase of a run that checks the share of repair (end_phases.h). Work takes virtual time in it,
+// and the phase sees only the messages of the copies.
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/cleanup/cleanup.h"
+#include "absl/strings/str_cat.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/run/end_phases.h"
+#include "sim/store/run/load/load_clients.h"
+#include "sim/store/run/load/load_phase.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -17,81 +21,87 @@ class ThrottlePhase {
   ThrottlePhase(World& world, StoreInjector& injector) : world_(world), injector_(injector) {}
 
   void Run() {
-    std::vector<std::vector<std::string>> writes;
-    for (int i = 0; i < kLostKeys; ++i) writes.push_back({"SET", "pace:" + std::to_string(i), ""});
-    TimeCommands(world_, kReader, std::move(writes));
-    world_.set_on_message([this](const Hop& hop, const Message& message) {
-      const auto* beat = std::get_if<Heartbeat>(&message.body);
-      if (beat == nullptr) return;
-      if (hop.from == kReader) slowdown_ = beat->repair.slowdown;
-      if (beat->repair.is_under_way) repaired_at_ = world_.now();
-    });
+    WriteHashes();
+    world_.set_on_message([this](const Hop&, const Message& message) { Observe(message); });
     const absl::Cleanup stop_listening = [this] { world_.set_on_message(nullptr); };
-
-    const Instant began = world_.now();
-    Read(kLearningTime, /*slow=*/random_.Below(2) == 0);
-    Read(kReactionTime, /*slow=*/true);
-    if (tally_.ExemptIf(repaired_at_ >= began, "an earlier repair has not ended"))
-      return Read({}, /*slow=*/false);
-    Expect(slowdown_ == 1, "nothing is being repaired");
-    Read(kLearningTime, /*slow=*/false);
-    ReadDuringRepair();
+    const Duration alone = TimeCopies(/*with_clients=*/false);
+    const ShardOptions& settings = *world_.options().shard;
+    if (tally_.ExemptIf(settings.copy_piece_bytes != kThrottlePhasePieceBytes,
+                        "a copy may take only one step"))
+      return;
+    const Duration shared = TimeCopies(/*with_clients=*/true);
+    const std::string figures = absl::StrCat("the copies take ", ToString(alone),
+                                             " without clients, and ", ToString(shared), " with");
+    world_.Remark(NodeId(), figures);
+    tally_.Judged();
+    // The factor 2 allows for round trips, and for queries that are repeated at a second donor.
+    const Duration expected = alone * 100 / int64_t{settings.repair_share_percent};
+    if (shared * 2 < expected || shared > expected * 2) world_.Abort(kThrottleName, figures);
   }
 
  private:
-  static constexpr NodeId kReader{1}, kRepaired{3};
-  static constexpr int kLostKeys = 128, kReadsAtOnce = 14;
-  static constexpr Duration kReadEvery = Milliseconds(10);
-  // A replica forgets an earlier latency within the first time, and changes the slowdown within the
-  // second.
-  static constexpr Duration kLearningTime = Milliseconds(1700), kReactionTime = Milliseconds(700);
+  static constexpr NodeId kWriter{1}, kRepaired{3};
+  static constexpr int kHashes = 4, kFields = 800;
+  static constexpr uint32_t kSlowness = 4;
+  // The clients need little of a node's time, but never leave it unused.
+  static constexpr Duration kReadEvery = Microseconds(400);
+  static constexpr Duration kClientsStayFor = Milliseconds(500), kRepairWithin = Seconds(30);
 
-  void ReadDuringRepair() {
-    for (const FaultKind kind : {faults::kWipeDisk, faults::kRestart})
-      injector_.Inject({.at = world_.now(), .kind = kind, .node = kRepaired});
-    const ObservedReplica& repaired = world_.replica(kRepaired, ShardId());
-    world_.RunUntil([&] { return repaired.holds() && repaired.generations().announced; },
-                    Seconds(10));
-    Read(kReactionTime, /*slow=*/false);
-    Expect(slowdown_ == 1 && repaired.process().stats().repairs_slowed == 0,
-           "its clients are as fast as usual");
-    Read(kLearningTime, /*slow=*/true);
-    const uint32_t most = world_.options().shard->repair_slowdown_max;
-    if (tally_.ExemptIf(repaired.generations().knows_all, "the repair has ended early"))
-      return Read({}, /*slow=*/false);
-    Expect(slowdown_ == most, "its clients have long been slow during a repair");
-    Expect(repaired.process().stats().repairs_slowed > 0, "the repair goes on at full speed");
-    Read(kReactionTime, /*slow=*/false);
-    Expect(slowdown_ < most, "its clients are fast again");
-    Expect(slowdown_ > 1, "its clients were slow a moment ago");
-  }
-
-  // Sets the speed of the links, and then keeps reading for `length`.
-  void Read(Duration length, bool slow) {
-    LinkOptions links = world_.options().link;
-    if (slow) links.latency.base = links.latency.base * slow_factor_;
-    world_.SetAllLinks(links);
-    const std::vector<std::string> read = {"GET", "pace:0"};
-    for (const Instant end = world_.now() + length; world_.now() < end;) {
-      const Duration took = TimeCommands(world_, kReader, std::vector(kReadsAtOnce, read));
-      world_.RunFor(std::max(Duration(), kReadEvery - took));
+  // The second write of a hash makes its newest entry depend on elements that have to be copied.
+  void WriteHashes() {
+    for (int hash = 0; hash < kHashes; ++hash) {
+      const std::string key = absl::StrCat("share:", hash);
+      std::vector<std::string> write = {"HSET", key};
+      for (int field = 0; field < kFields; ++field)
+        write.insert(write.end(), {absl::StrCat(field), std::string(40, 'v')});
+      TimeCommands(world_, kWriter, {write});
+      write = {"HSET", key, "last", ""};
+      TimeCommands(world_, kWriter, {write});
     }
   }
 
-  void Expect(bool holds, const std::string& objection) {
-    tally_.Judged();
-    if (holds) return;
-    world_.Abort(kThrottleName, "n" + ToString(kReader) + " asks for a slowdown of " +
-                                    std::to_string(slowdown_) + ", but " + objection);
+  void Observe(const Message& message) {
+    const auto* query = std::get_if<ElementsQuery>(&message.body);
+    if (query != nullptr && query->object.starts_with("share:"))
+      copies_.try_emplace(query->object, world_.now(), world_.now());
+    const auto* reply = std::get_if<ElementsReply>(&message.body);
+    if (reply != nullptr && copies_.contains(reply->object))
+      copies_[reply->object].second = world_.now();
+  }
+
+  // Wipes the disk of kRepaired, and returns the mean duration of the copy of a hash.
+  Duration TimeCopies(bool with_clients) {
+    copies_.clear();
+    for (const FaultKind kind : {faults::kWipeDisk, faults::kRestart})
+      injector_.Inject({.at = world_.now(), .kind = kind, .node = kRepaired});
+    InjectSlowness(world_, injector_, world_.nodes(), kSlowness);
+    world_.RunUntil([this] { return !copies_.empty(); }, kRepairWithin);
+    const Instant leave_at = world_.now() + kClientsStayFor;
+    while (with_clients && !IsRepaired() && world_.now() < leave_at) {
+      for (const NodeId donor : {NodeId(1), NodeId(2)})
+        clients_.Send(donor, "unused", {"GET", "unused"}, nullptr);
+      world_.RunFor(kReadEvery);
+    }
+    clients_.Drain();
+    if (!world_.RunUntil([this] { return IsRepaired(); }, kRepairWithin))
+      world_.Abort(kThrottleName, "the repair of a lost disk does not end");
+    InjectSlowness(world_, injector_, world_.nodes(), 0);
+    Duration total;
+    for (const auto& [name, span] : copies_) total = total + (span.second - span.first);
+    return total / kHashes;
+  }
+
+  bool IsRepaired() {
+    const ObservedReplica& replica = world_.replica(kRepaired, ShardId());
+    return replica.holds() && replica.process().stats().shards_restoring == 0;
   }
 
   World& world_;
   StoreInjector& injector_;
   paxsim::Tally& tally_ = world_.judge().tally(kThrottleName);
-  RandomStream random_{SubSeed(world_.seed(), "throttle phase"), nullptr};
-  const int64_t slow_factor_ = static_cast<int64_t>(3 + random_.Below(3));
-  uint32_t slowdown_ = 1;  // what the last heartbeat of kReader has asked for
-  Instant repaired_at_;    // when a heartbeat last reported a repair
+  LoadClients clients_{world_};
+  // The times of the first query and of the last reply for each hash.
+  std::map<std::string, std::pair<Instant, Instant>> copies_;
 };
 
 }  // namespace

@@ -6,9 +6,6 @@ namespace {
 INSTANTIATE_TEST_SUITE_P(Peers, PlantedBugCases,
                          testing::ValuesIn<PlantedBugCase>({
                              {"kOwnClockDecides", "ClusterTime.IsThatOfTheMiddleClock"},
-                             {"kUsualLearntInRepair", "RepairPace.NobodyGetsUsedToARepair"},
-                             {"kRepairSlowForNobody", "RepairPace.WithoutClientsNothingWaits"},
-                             {"kRushStaysUsual", "RepairPace.NeitherAPastRushNorOneStallIsUsual"},
                          }),
                          PlantedBugCases::NameOf);
 

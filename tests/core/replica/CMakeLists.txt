@@ -6,7 +6,7 @@ paxosstore_library(lone_replica
 paxosstore_test(core_replica_test
   SOURCES context/backlog_test.cc context/heartbeats_test.cc context/members_test.cc context/read_queries_test.cc
     context/unanimity_test.cc objects/objects_test.cc objects/read_answers_test.cc objects/resident_objects_test.cc
-    objects/resends_test.cc planted_bug_cases.cc planted_bugs_test.cc
+    context/repair_share_test.cc objects/resends_test.cc planted_bug_cases.cc planted_bugs_test.cc
   LIBRARIES lone_replica
   LABELS unit)
 add_subdirectory(protocol)

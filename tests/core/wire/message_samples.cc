@@ -96,7 +96,6 @@ std::vector<Message> AllKinds() {
   all.emplace_back(CompareQuery{});
   all.emplace_back(CompareReply{});
   all.emplace_back(Heartbeat{});
-  all.emplace_back(Heartbeat{.known = {}, .shown = {}, .repair = {true, 16}});
   Request request;
   request.object = "k";
   request.commands.push_back(std::get<model::Command>(model::ParseCommand({"SET", "k", "v\n"})));

@@ -77,7 +77,7 @@ std::vector<SettingRange> SettingRangesOf(const NodeConfig& c) {
       {"consensus.scrub_objects", 1, kMillion, c.shard->scrub_objects},
       {"consensus.compare_size", 4 * kKiB, 64 * kMiB, c.shard->compare_bytes},
       {"consensus.inventory_rate", 1, 100 * kMillion, c.shard->inventory_rate},
-      {"consensus.repair_slowdown_max", 1, 1000, c.shard->repair_slowdown_max},
+      {"consensus.repair_share_percent", 1, 100, c.shard->repair_share_percent},
       {"consensus.apply_after", kMs, kMinute, c.shard->apply_after},
       {"consensus.apply_entries_max", 1, kMillion, c.shard->apply_entries_max},
       {"consensus.kept_entries", 0, kMillion, c.shard->kept_entries},

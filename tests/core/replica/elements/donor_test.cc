@@ -72,7 +72,7 @@ TEST(Donor, TellsOfANewerEntry) {
   EXPECT_EQ(reply.newer->entry, EntryId(5));
 }
 
-// Each answer takes a tenth of a second.
+// Each answer takes ten milliseconds.
 struct SlowAnswers : Clock {
   explicit SlowAnswers(const SentMessages* the_network) : network(the_network) {}
   Instant Now() const override {
@@ -81,26 +81,26 @@ struct SlowAnswers : Clock {
   WallTime WallNow() const override { return {}; }
 
   const SentMessages* const network;
-  Duration answer_takes = Milliseconds(100);
+  Duration answer_takes = Milliseconds(10);
   Duration waited;
 };
 
-// It would have no time for anything else, and would answer those who have asked again already.
-TEST(Donor, LeavesHalfOfTheTimeToOthers) {
+TEST(Donor, AnswersWithinTheShareOfRepairAndARepeatedQueryOnce) {
   GivingReplica replica(/*released=*/2);
   SlowAnswers clock(&replica.network);
   replica.core.seam.clock = &clock;
   ElementsQuery query;
   query.object = "k";
-  const auto answers = [&] {
-    for (int i = 0; i < 10; ++i) replica.elements.donor.Receive(n2, query);
-    return replica.network.Take<ElementsReply>().size();
-  };
-  EXPECT_EQ(answers(), 1u);
-  clock.waited = Milliseconds(100);
-  EXPECT_EQ(answers(), 1u);
-  clock.answer_takes = Seconds(100);
-  EXPECT_EQ(answers(), 10u) << "so long is a pause of the process, and it is over";
+  for (query.round = 1; query.round <= 10; ++query.round) replica.elements.donor.Receive(n2, query);
+  replica.core.repair.NoteClient();
+  replica.Run(Milliseconds(1));
+  EXPECT_EQ(replica.network.Take<ElementsReply>().size(), 1u);
+  clock.waited = Milliseconds(30);
+  replica.core.repair.NoteClient();
+  replica.Run(Milliseconds(1));
+  const auto replies = replica.network.Take<ElementsReply>();
+  EXPECT_EQ(replies.size(), 1u);
+  EXPECT_EQ(replies.at(0).second.round, 10u);
   replica.core.seam.clock = &replica.clock;  // it outlives this one
 }
 

@@ -239,17 +239,6 @@ TEST(AntiEntropy, GivesClientsATurnWhereMuchDiffers) {
   EXPECT_EQ(reply->differ, 105u);
 }
 
-TEST(AntiEntropy, TakesSmallerStepsWhileClientsSuffer) {
-  ComparingReplica replica(LoneOptions{});
-  LearnMany(replica);
-  replica.core.repair.Receive(replica.core.Now(), n3, {.slowdown = 8});
-  replica.anti_entropy.Receive(n2, VersionDigest());
-  replica.Run(Milliseconds(1));
-  const VersionDigestReply reply = replica.network.Take<VersionDigestReply>().at(0).second;
-  EXPECT_EQ(reply.differ, 64u);
-  EXPECT_EQ(reply.upto, "1063") << "the next step goes on from here";
-}
-
 TEST(AntiEntropy, LeavesALostDiskToTheInventoryUnlessThatLacksAWitness) {
   ComparingReplica replica;
   GenerationTrackerPeer{replica.members.generations}.state().knows_all = false;

@@ -27,7 +27,6 @@ INSTANTIATE_TEST_SUITE_P(
         {"kRoundChasesNewKeys", "ScrubberTest.ComesBackToOldObjectsWhileNewOnesComeFaster"},
         {"kAntiEntropyRepeatsLarge", "AntiEntropy.LeavesALargeValueToItsNoticeAtFirst"},
         {"kAntiEntropyFloods", "AntiEntropy.GivesNoValuesToAFullConnection"},
-        {"kSlowedStepsStayLarge", "AntiEntropy.TakesSmallerStepsWhileClientsSuffer"},
         {"kInventoryOvertaken", "AntiEntropy.LeavesALostDiskToTheInventoryUnlessThatLacksAWitness"},
     }),
     PlantedBugCases::NameOf);

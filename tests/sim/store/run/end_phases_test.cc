@@ -18,7 +18,6 @@ class EndPhases : public testing::Test {
  protected:
   EndPhases() {
     scenario_.world.store.repair = true;
-    scenario_.world.shard->repair_slowdown_max = 1;
     scenario_.workload.clients = 2;
     scenario_.workload.objects = 6;
     scenario_.workload.think = Milliseconds(50);

@@ -8,51 +8,6 @@
 namespace paxosstore::sim {
 namespace {
 
-enum class Cause : uint8_t { kLostDisk, kNewMember };
-
-// Node 1 has a client all the time. The node that repairs has none.
-Duration TimeOf(Cause cause, bool clients_suffer) {
-  WorldOptions options = Cluster::Options(4, /*repair=*/true);
-  options.initial_members = 3;
-  options.shard->inventory_rate = 500;
-  options.shard->anti_entropy_objects = 1;
-  Cluster cluster(options, 1);
-  Operator changes(&cluster);
-  for (int i = 0; i < 1000; ++i)
-    EXPECT_EQ(cluster.Ask(n1, "SET k" + std::to_string(i) + " v"), "OK");
-  const Instant begun = cluster.now();
-  const NodeId node = cause == Cause::kLostDisk ? n3 : n4;
-  ReplicaHost& host = cluster.host(node, ShardId());
-  if (cause == Cause::kLostDisk) {
-    cluster.Crash(node);
-    host.WipeDisk();
-    cluster.Start(node);
-  } else {
-    changes.Add(node);
-  }
-  // Once the repair has begun: what comes before it is usual.
-  cluster.RunFor(Milliseconds(1050));
-  DiskOptions slow = options.disk;
-  slow.sync_latency.base = Milliseconds(20);
-  if (clients_suffer) cluster.SetDisk(n1, slow), cluster.SetDisk(n2, slow);
-  const auto is_done = [&] {
-    return host.holds() && host.shard()->is_member() && host.generations().knows_all &&
-           host.shard()->has_taken_over();
-  };
-  while (!is_done() && cluster.now() - begun < Seconds(60))
-    EXPECT_EQ(cluster.Ask(n1, "SET k v"), "OK");
-  return cluster.now() - begun;
-}
-
-TEST(Repair, SlowsDownForTheClientsOfOthersAndEndsAllTheSame) {
-  for (const Cause cause : {Cause::kLostDisk, Cause::kNewMember}) {
-    EXPECT_LT(TimeOf(cause, /*clients_suffer=*/false), Seconds(3));
-    const Duration slowed = TimeOf(cause, /*clients_suffer=*/true);
-    EXPECT_GT(slowed, Seconds(4));
-    EXPECT_LT(slowed, Seconds(60));
-  }
-}
-
 // As `paxosctl health` judges it.
 bool SaysItIsComplete(Cluster& cluster, NodeId node) {
   if (!cluster.host(node, ShardId()).holds()) return false;
@@ -118,7 +73,6 @@ TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
 TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
   options.shard->inventory_rate = 200;
-  options.shard->repair_slowdown_max = 1;  // without node 3 a new key takes twice as long
   options.shard->anti_entropy_objects = 1;
   options.shard->resident_objects_max = 20;
   Cluster cluster(options, 1);
@@ -170,7 +124,6 @@ TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
 INSTANTIATE_TEST_SUITE_P(
     Repair, PlantedBugCases,
     testing::ValuesIn<PlantedBugCase>({
-        {"kRepairHeedsOwnClients", "Repair.SlowsDownForTheClientsOfOthersAndEndsAllTheSame"},
         {"kLackingElementsUncounted",
          "Repair.AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete"},
         {"kRecoveryNeedsAPause", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
