@@ -1,5 +1,8 @@
 // Scrubbing: reads the objects back from the disk, a few at each step, so that corruption is found
-// while the other replicas are still intact.
+// while the other replicas are still intact. Its rate does not depend on how fast replicas compare.
+//
+// A start may leave the fingerprints of objects unknown (RangeSummary::unknown). The scrubber reads
+// those objects without waiting for their turn, as fast as the repair share allows.
 #ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_SCRUBBER_H_
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_SCRUBBER_H_
 
@@ -32,11 +35,13 @@ class Scrubber {
 
  private:
   void ReadNext();
+  void RebuildFingerprints(uint64_t end);
 
   ShardCore* core_;
   const HeldGroups* groups_;
   ReadFn on_read_;
   ObjectRound round_;
+  bool has_stepped_ = false;
   uint32_t left_ = 0;  // The number of objects that this step may still read.
   // The bytes read from disk and not yet covered by the per-step byte budget. Each step subtracts
   // its budget, and reads more only if this reaches 0.

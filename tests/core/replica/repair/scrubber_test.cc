@@ -82,5 +82,26 @@ TEST_F(ScrubberTest, PausesAfterALargeValue) {
   EXPECT_TRUE(StepFinds()) << "the objects after the large one come next";
 }
 
+TEST_F(ScrubberTest, RebuildsAllFingerprintsOfAnOlderFormatAfterItsFirstStep) {
+  storage::Machine old(1);
+  old.options().format_to_write = [] { return storage::kOldestDataFormat; };
+  ASSERT_TRUE(old.Open().ok());
+  for (uint64_t i = 0; i < 500; ++i) {
+    const ValuePtr value = storage::MakeValue(i, std::string(200, 'v'));
+    ASSERT_TRUE(old.WriteDurably(storage::Chosen(std::to_string(i), 1, value)).ok());
+  }
+  old.RunAll();
+  const RangeSummary written = old.store().SummaryOfRange(Places());
+  old.Crash();
+  ASSERT_TRUE(old.Open().ok());
+  ASSERT_GT(old.store().SummaryOfRange(Places()).unknown, 100u);
+
+  replica_.core.seam.store = &old.store();
+  scrubber_.Step();
+  replica_.Run(Milliseconds(100));
+  replica_.core.seam.store = &replica_.store();
+  EXPECT_EQ(old.store().SummaryOfRange(Places()), written);
+}
+
 }  // namespace
 }  // namespace paxosstore
