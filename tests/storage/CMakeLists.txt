@@ -9,7 +9,7 @@ paxosstore_library(storage_machine
 paxosstore_test(storage_test
   SOURCES crash_rule_test.cc damage_test.cc entry_store_test.cc format_test.cc group_reader_test.cc hint_test.cc
     kept_entries_test.cc kept_formats_test.cc log_space_test.cc million_objects_test.cc sync_error_test.cc
-    repair_test.cc row_store_test.cc
+    range_summary_test.cc repair_test.cc row_store_test.cc
   LIBRARIES sim_replica storage_machine rapidcheck LABELS unit property storage)
 paxosstore_test(storage_crash_model_test SOURCES crash_model_test.cc
   LIBRARIES storage_machine rapidcheck LABELS property storage)

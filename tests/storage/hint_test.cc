@@ -9,6 +9,7 @@
 #include <set>
 #include <vector>
 
+#include "sim/store/oracles/shadow/range_summaries.h"
 #include "storage/entries/hint_format.h"
 #include "storage/entries/replay.h"
 #include "tests/storage/machine.h"
@@ -178,6 +179,61 @@ TEST(Hint, SaysExactlyWhatAReplayOfItsSegmentDoes) {
     }
   }
   EXPECT_GT(compared, 200);
+}
+
+std::optional<std::string> CompareRangesWithDisk(EntryStore& store) {
+  std::vector<LogState> logs(store.counts().objects);
+  sim::RecordedStates states;
+  for (size_t i = 0; i < logs.size(); ++i) {
+    logs[i] = *store.Load(store.NameOf(i));
+    states.emplace_back(store.NameOf(i), &logs[i]);
+  }
+  return sim::FindWrongRange(store, states);
+}
+
+uint32_t UnknownAfterCrash(Machine& machine) {
+  machine.Crash();
+  EXPECT_TRUE(machine.Open().ok());
+  EXPECT_EQ(CompareRangesWithDisk(machine.store()), std::nullopt);
+  return machine.store().SummaryOfRange(Places()).unknown;
+}
+
+TEST(Hint, AStartKnowsAllFingerprints) {
+  for (uint32_t seed = 0; seed < 10; ++seed) {
+    SCOPED_TRACE(seed);
+    Machine machine(seed, HintedOptions());
+    machine.options().garbage_percent_max = 60 + 4 * seed;
+    ASSERT_TRUE(machine.Open().ok());
+    std::mt19937 random(seed);
+    for (int write = 1; write <= 2000; ++write) {
+      WriteAtRandom(machine.store(), random);
+      machine.RunSome(random() % 5);
+      if (write % 50 != 0) continue;
+      ASSERT_EQ(CompareRangesWithDisk(machine.store()), std::nullopt);
+      if (write % 250 != 0) continue;
+      ASSERT_EQ(UnknownAfterCrash(machine), 0u);
+    }
+  }
+}
+
+TEST(Hint, OfAnOlderFormatIsWrittenAgainWithFingerprints) {
+  Machine machine(1, HintedOptions());
+  machine.options().format_to_write = [] { return kDataFormatOfFingerprints - 1; };
+  ASSERT_TRUE(machine.Open().ok());
+  WriteRound(machine, 0);
+  uint64_t entry = 0;
+  const auto fill_segments = [&](uint64_t upto) {
+    while (entry++ < upto)
+      ASSERT_TRUE(machine.WriteDurably(Chosen("filler", entry, MakeValue(entry, "v"))).ok());
+    machine.RunAll();
+  };
+  fill_segments(200);
+  machine.options().format_to_write = [] { return kDataFormatOfFingerprints; };
+  EXPECT_GT(UnknownAfterCrash(machine), 0u);
+  const RangeSummary incomplete = machine.store().SummaryOfRange(Places());
+  EXPECT_FALSE(incomplete.Matches(incomplete));
+  fill_segments(1000);
+  EXPECT_EQ(UnknownAfterCrash(machine), 0u);
 }
 
 // The segment itself is not read: damage there goes unnoticed until a value is.
