@@ -91,6 +91,7 @@ void BindAntiEntropy(const Io& io, const Host& host, ShardOptions* shard) {
   // The default is not written: older versions, which the simulator can run, do not know the field.
   if (Io::kReads || shard->repair_share_percent != ShardOptions().repair_share_percent)
     io.Number("repair_share_percent", 1, 100, &shard->repair_share_percent);
+  if (uint32_t ignored = 1; Io::kReads) io.Number("repair_slowdown_max", 1, 1000, &ignored);
 }
 
 template <typename Io>
