@@ -17,6 +17,9 @@
 namespace paxosstore::storage::lsm {
 namespace {
 
+// The approximate size of the record of a deletion, without its name.
+constexpr uint64_t kDeletionOverhead = 16;
+
 // An empty end is beyond every name.
 bool Before(std::string_view name, std::string_view to) { return to.empty() || name < to; }
 
@@ -35,6 +38,7 @@ struct BatchWriter::Effects {
   absl::btree_map<std::string_view, std::optional<std::string_view>> points;
   std::forward_list<std::string> found;
   std::vector<std::pair<std::string_view, std::string_view>> ranges;
+  uint64_t deleted_bytes = 0;  // The approximate size of the records of deleted points.
 };
 
 struct BatchWriter::Staged : StagedBatch {
@@ -52,6 +56,7 @@ DirectoryEntry& BatchWriter::Begin(std::string_view object, bool clear) {
   if (state.dropped) {
     state.meta = ObjectMeta();
     state.durable_known_since = EntryId();
+    state.retention = {};
   }
   if (!state.dropped && clear) NoteWideDeletion(object);
   if (state.dropped || clear) state.meta.cleared = core_->last;
@@ -116,10 +121,9 @@ void BatchWriter::Commit(std::string_view object, EntryId entry, bool clear,
   const bool begins_log = before == nullptr && entry == EntryId(1);
   const bool unknown = (meta.applied == EntryId() && !begins_log) || clear;
   if (unknown || !effects.ranges.empty()) meta.known_since = entry;
-  const uint64_t kept = core_->options.changes_kept;
-  if (CROSSES(kLsmChanges, entry.value() > kept)) {
-    meta.known_since = std::max(meta.known_since, EntryId(entry.value() - kept));
-  }
+  state.retention.NoteDeletions(effects.deleted_bytes);
+  meta.known_since =
+      std::max(meta.known_since, state.retention.Advance(*core_, object, meta.applied, entry));
   meta.applied = entry;
   meta.progress.clear();
   Write(object, entry, effects, bare);
@@ -192,12 +196,14 @@ BatchWriter::Effects BatchWriter::EffectsOf(std::string_view object, const Eleme
       effects.points.insert_or_assign(effects.points.end(), op.name, op.value);
     } else if (op.kind == ElementOp::Kind::kDelete) {
       effects.points.insert_or_assign(effects.points.end(), op.name, std::nullopt);
+      effects.deleted_bytes += kDeletionOverhead + op.name.size();
     } else if (Before(op.name, op.value)) {
       // What the batch itself has put there: somebody may have seen it at an entry in between, and
       // ask what changed since.
       for (auto it = effects.points.lower_bound(op.name);
            it != effects.points.end() && Before(it->first, op.value); ++it) {
         it->second = std::nullopt;
+        effects.deleted_bytes += kDeletionOverhead + it->first.size();
       }
       if (!bare) DeleteRange(object, op, effects);
     }
@@ -227,8 +233,10 @@ void BatchWriter::DeleteRange(std::string_view object, const ElementOp& op, Effe
     effects.ranges.emplace_back(op.name, op.value);
     return;
   }
-  for (std::string& name : names)
+  for (std::string& name : names) {
+    effects.deleted_bytes += kDeletionOverhead + name.size();
     effects.points.insert_or_assign(effects.found.emplace_front(std::move(name)), std::nullopt);
+  }
 }
 
 void BatchWriter::Write(std::string_view object, EntryId entry, const Effects& effects, bool bare) {

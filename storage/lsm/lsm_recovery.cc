@@ -62,6 +62,7 @@ bool TakeMetaRecord(ObjectDirectory& objects, std::string_view key, const Record
     state.dropped = false;
     state.last = record.seq;
     state.durable_known_since = meta.known_since;
+    state.retention = Retention::AfterRestart(meta.applied);
     state.meta = std::move(meta);
     return true;
   }

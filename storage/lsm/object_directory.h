@@ -15,6 +15,7 @@
 #include "core/base/ids.h"
 #include "core/base/threshold.h"
 #include "storage/lsm/key.h"
+#include "storage/lsm/retention.h"
 
 namespace paxosstore::storage::lsm {
 
@@ -60,6 +61,7 @@ struct DirectoryEntry {
   BatchSeq last;  // its newest batch
   // meta.known_since as of the newest durable batch. A crash may go back to this.
   EntryId durable_known_since;
+  Retention retention;
   std::shared_ptr<const RangeDeletes> ranges;  // null: none
 };
 

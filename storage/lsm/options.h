@@ -24,7 +24,7 @@ struct LsmOptions {
   uint64_t step_bytes = 128 << 10;
   uint64_t cache_bytes = 32 << 20;  // of uncompressed blocks
   uint32_t open_tables = 512;       // open tables with their files, indexes and filters
-  // Deletions are known for this many entries of an object: ChangesKnownSince.
+  // Deletions are known for at least this many entries of an object (retention.h).
   uint64_t changes_kept = 1024;
   // A DeleteRange over at most this many elements deletes them one by one. So ReadChanges still
   // knows what was deleted.

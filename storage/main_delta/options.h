@@ -43,7 +43,7 @@ struct MainDeltaOptions {
   uint64_t carry_bytes_max = 256 << 10;
   // For each object, the names of merged changes are remembered up to this size, and up to a
   // sixteenth of its main part. So ReadChanges also knows changes from before the last merge.
-  uint64_t history_bytes_max = 64 << 10;
+  uint64_t history_bytes_max = 8 << 20;
   // See storage/damaged_object.h. An engine with this option must not be started.
   bool keep_damaged = false;
 };
