@@ -55,7 +55,7 @@ inline constexpr MetricField<ShardStats> kShardMetrics[] = {
     {&ShardStats::prepares, "prepares_total", "Prepare phases of Paxos."},
     {&ShardStats::preempted, "preempted_proposals_total", "Proposals that met a higher ballot."},
     {&ShardStats::delegated, "delegated_requests_total",
-     "Requests that were sent to the owner of a contended object."},
+     "Requests that were sent to the owner of a contended object, or to the donor of a copy."},
     {&ShardStats::claims, "claims_total",
      "Requests to other replicas to pause their writes to a contended object."},
     {&ShardStats::tombstones_removed, "tombstones_removed_total",

@@ -67,6 +67,7 @@ void Copier::Start(Object& object, bool wanted) {
       object.engine.copying->ask_at =
           std::min(object.engine.copying->ask_at, core_->Now() + core_->options.resend_after);
       Arm(core_->options.resend_after);
+      if (object.engine.copying->is_long) core_->scheduler->Reschedule(object);
     }
     return;
   }
@@ -284,6 +285,10 @@ void Copier::Take(Object& object, const ElementsReply& reply) {
   const uint64_t bytes = step.kind == ElementCopy::Step::Kind::kNothing ? 0 : BytesOf(reply);
   core_->stats.copied_bytes += bytes;
   object.held.Forget();
+  if (step.kind != ElementCopy::Step::Kind::kNothing && reply.entries.empty() && !reply.finished) {
+    copying.is_long = true;
+    if (object.HasQueued()) core_->scheduler->Reschedule(object);
+  }
   switch (step.kind) {
     case ElementCopy::Step::Kind::kNothing:
       return OnUselessReply(object);

@@ -45,6 +45,9 @@ struct Copying {
   uint64_t fallback_round = 0;
   // True if this replica had lost the elements, and has so far copied only an outdated version.
   bool restores = false;
+  // True once the copy has turned out to need several pieces. Requests are then sent to a replica
+  // that has the elements (requests/delegation.h).
+  bool is_long = false;
   // An import that filled the disk is retried at `import_at`, after a back-off of `import_delay`.
   Duration import_delay = {};
   Instant import_at = Instant{INT64_MIN};

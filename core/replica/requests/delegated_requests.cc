@@ -22,9 +22,10 @@ constexpr auto kDelegatedBytesMax = THRESHOLD(kDelegatedBytes, uint64_t{256} << 
 constexpr auto kPipelineRoundsMax = THRESHOLD(kDelegatedRounds, size_t{8});
 constexpr uint8_t kFailedDelegationsMax = 4;
 
-bool CanBeDelegated(const Op& op) {
-  return op.writes && !op.request.commands.empty() && op.too_large == Op::TooLarge::kNo &&
-         op.pieces == Op::Pieces::kIfLong && op.failed_delegations < kFailedDelegationsMax;
+bool CanBeDelegated(const Op& op, bool with_reads = false) {
+  return (op.writes || (with_reads && !MayWrite(op.request))) && !op.request.commands.empty() &&
+         op.too_large == Op::TooLarge::kNo && op.pieces == Op::Pieces::kIfLong &&
+         op.failed_delegations < kFailedDelegationsMax;
 }
 
 bool LacksId(const Op& op) { return op.request.id.client == ClientId(0) && MayWrite(op.request); }
@@ -91,7 +92,8 @@ std::vector<Op*> DelegatedRequests::Select(Object& object, EntryId known) {
     };
     const bool is_free = !follows(outside) || PLANTED_BUG(kDelegatedOutOfOrder);
     const bool merges = is_free && CanBeMerged(*op) && (op->writes || follows(inside));
-    const bool goes = merges || (is_free && !follows(inside) && CanBeDelegated(*op));
+    const bool goes =
+        merges || (is_free && !follows(inside) && CanBeDelegated(*op, object.AwaitsCopy()));
     AddConnections(*op, merges ? inside : outside);
     if (!goes) continue;
     op->evaluation.reset();
@@ -140,7 +142,7 @@ void DelegatedRequests::AssignIds(const Object& object, const std::vector<Op*>& 
   uint64_t client = first_client_;
   for (Op* op : ops) {
     RequestId& id = op->request.id;
-    CHECK(!id.first);  // The request may have several attempts from now on.
+    CHECK(!id.first || !op->writes);  // A write may have several attempts from now on.
     if (!LacksId(*op)) continue;
     while (in_use.contains(ClientId(client))) ++client;
     last_sequence_ += 2;  // Writer::ProposeCancellation uses the odd numbers.

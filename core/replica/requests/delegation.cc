@@ -47,6 +47,11 @@ void ExtendNearDeadlines(ShardCore& core, Object& object) {
 
 }  // namespace
 
+bool Delegation::IsPossible(const Object& object) const {
+  return core_->seam.owner_link != nullptr && !IsInternalObject(object.name) &&
+         core_->seam.store->data_format() >= kDataFormatOfDelegation;
+}
+
 bool Delegation::IsDue(const Object& object) const {
   if (!object.IsContended()) return false;
   const Contention& contention = *object.requests.contention;
@@ -76,9 +81,7 @@ bool Delegation::OnChosen(Object& object) {
     AnswerFromWindow(object, open->second);
     return true;
   }
-  if (core_->seam.owner_link == nullptr || IsInternalObject(object.name) ||
-      core_->seam.store->data_format() < kDataFormatOfDelegation || PLANTED_BUG(kNeverDelegates) ||
-      PLANTED_BUG(kLongWriteStarves)) {
+  if (!IsPossible(object) || PLANTED_BUG(kNeverDelegates) || PLANTED_BUG(kLongWriteStarves)) {
     return false;
   }
   Contention& contention = *object.requests.contention;
@@ -114,21 +117,49 @@ void Delegation::RefuseDelegated(Object& object) {
 }
 
 void Delegation::Start(Object& object) {
+  if (!StartRound(object, OwnerOfNextEntry(object), *DelegatingOf(object)) && !core_->failed)
+    queue_->Reschedule(object);
+}
+
+bool Delegation::StartDuringCopy(Object& object) {
+  const Copying& copying = *object.engine.copying;
+  if (!copying.is_long || !object.HasQueued() || object.IsEvaluating() || IsOpen(object) ||
+      !IsPossible(object)) {
+    return false;
+  }
+  // A donor refuses the requests if it delegates its own, so every other attempt goes to the owner.
+  const Group& group = object.log().group();
+  const NodeId owner = OwnerOfNextEntry(object);
+  const bool tries_owner = object.requests.queued.front()->failed_delegations % 2 == 1 &&
+                           owner != core_->seam.self && group.Contains(owner) &&
+                           core_->seam.network->Connected(owner);
+  const NodeId to = tries_owner ? owner : group.nodes[copying.donor];
+  if (!core_->seam.network->Connected(to)) return false;
+  // A read must not stay confirmed while an earlier request may see a newer version elsewhere.
+  for (const OpPtr& op : object.requests.queued) op->confirmed = false;
+  Contention::Delegating state;
+  state.round_time = members_->health.RoundTrip(group) * 2;
+  if (!StartRound(object, to, state)) return false;
+  SOMETIMES(kDelegatedDuringCopy);
+  return true;
+}
+
+// Returns false if no request can be delegated, or if the store has failed.
+bool Delegation::StartRound(Object& object, NodeId owner, const Contention::Delegating& state) {
   CHECK(!IsOpen(object));
   RefuseDelegated(object);
-  if (!evaluator_->Decode(object)) return;
+  if (!evaluator_->Decode(object)) return false;
   // Repeated and expired requests need no owner. This also clears RequestId::first.
   auto& queued = object.requests.queued;
   for (OpPtr& op : queued) {
     if (op->writes) evaluator_->AnswerRepeated(object, op);
   }
   queued.erase(std::remove(queued.begin(), queued.end(), nullptr), queued.end());
-  const Contention::Delegating& state = *DelegatingOf(object);
   const EntryId known = std::max(object.log().chosen(), state.served);
   const std::vector<Op*> ops = requests_.Select(object, known);
-  if (ops.empty()) return queue_->Reschedule(object);
+  if (ops.empty()) return false;
   Round& round = rounds_[object.name];
-  round.owner = OwnerOfNextEntry(object);
+  round.owner = owner;
   round.known = known;
   round.begun = round.progress_at = core_->Now();
   uint64_t bytes = 0;
@@ -148,6 +179,7 @@ void Delegation::Start(Object& object) {
   for (Op* op : ops) Send(object, round, *op);
   round.timer = core_->seam.executor->After(
       round.timeout, core_->Guarded([this, name = object.name] { OnTimer(name); }));
+  return true;
 }
 
 void Delegation::Send(const Object& object, Round& round, Op& op) {

@@ -7,6 +7,9 @@
 // RequestId::since. If the owner refuses them or stops showing progress, this replica proposes them
 // itself under the same ids. So the owner has no lease, and no request takes effect twice.
 //
+// A replica that is copying the elements of a large object cannot evaluate requests. It delegates
+// them in the same way, reads included, and the donor of the copy takes the owner's place.
+//
 // A delegated request is never passed on, so there are no cycles. A replica that delegates refuses
 // such a request, and its sender turns to the new owner.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_DELEGATION_H_
@@ -40,6 +43,10 @@ class Delegation {
   // Sends a round of the object's queued requests to its owner. REQUIRES: IsDue(object), and the
   // object has no read, proposal or round in progress.
   void Start(Object& object);
+  // Sends a round of the object's queued requests to another replica if the copy of its elements
+  // takes long. Returns whether it has. REQUIRES: the object awaits a copy, and has no read or
+  // proposal in progress.
+  bool StartDuringCopy(Object& object);
   // Returns whether the object's queue waits for answers from the owner.
   bool IsOpen(const Object& object) const {
     return !rounds_.empty() && rounds_.contains(object.name);
@@ -79,6 +86,8 @@ class Delegation {
     TimerId timer;
   };
 
+  bool IsPossible(const Object& object) const;
+  bool StartRound(Object& object, NodeId owner, const Contention::Delegating& state);
   void Send(const Object& object, Round& round, Op& op);
   void OnResult(const std::string& name, uint64_t key, Result result);
   void AnswerFromWindow(Object& object, Round& round);

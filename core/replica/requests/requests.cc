@@ -254,8 +254,15 @@ void Requests::Serve(Object& object) {
   if (object.protocol.reading()) reader_.Check(object);
   if (core_->failed || object.protocol.reading() || object.HasBatch()) return;
   // The object is served again when the copy of its elements ends.
-  if (object.AwaitsCopy())
-    return DECISION(object.name, "lets its requests wait for a copy of the elements");
+  if (object.AwaitsCopy()) {
+    if (!delegation_.StartDuringCopy(object))
+      return DECISION(object.name, "lets its requests wait for a copy of the elements");
+    for (const OpPtr& op : object.requests.queued) {
+      long_reads_.OnLaterRead(op->request);
+      for (const OpPtr& part : op->parts) long_reads_.OnLaterRead(part->request);
+    }
+    return;
+  }
   if (object.requests.queued.empty()) return;
   if (object.IsEvaluating() || object.IsApplying()) return;
   // Reads that have just been postponed wait for the task that is scheduled for them.

@@ -12,7 +12,8 @@
 // A request that a replica delegates to an object's owner has no choice of replicas. Rules 2 to 6
 // give way to this one:
 //
-// 7. A request is delegated only to a replica that has proposed a chosen entry of its object.
+// 7. A request is delegated only to a replica that has proposed a chosen entry of its object, or
+//    that the sender has asked for the object's elements.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -63,12 +64,15 @@ class ForwardingRules final : public Oracle {
       node.sessions[hop.shard] = reply->ticket->session;
       owes_ticket_ = false;
     }
+    if (const auto* copy = std::get_if<ElementsQuery>(&message.body))
+      node.donors.emplace(copy->object, hop.to);
     const auto* query = std::get_if<ForwardQuery>(&message.body);
     if (query == nullptr || query->fetch.has_value() || query->request.forward_id == 0) return;
     if (query->request.delegated) {
       if (Judges(tally("delegations"),
                  cluster().options().guests != nullptr ? kOtherBuild : nullptr) &&
-          !proposers_[query->request.object].contains(hop.to))
+          !proposers_[query->request.object].contains(hop.to) &&
+          !node.donors.contains({query->request.object, hop.to}))
         FailSend(hop, "delegates to a replica that has never owned the object", message);
       return;
     }
@@ -119,6 +123,7 @@ class ForwardingRules final : public Oracle {
     std::map<std::pair<ShardId, uint64_t>, Attempt> unanswered;  // by the number of the request
     std::map<std::pair<ShardId, NodeId>, Instant> heard_at;
     std::map<std::pair<ShardId, NodeId>, Avoidance> avoided;
+    std::set<std::pair<std::string, NodeId>> donors;  // with the object that each was asked for
     // For each shard, the session id that the process has given its peers for forwarded writes.
     std::map<ShardId, uint64_t> sessions;
     std::optional<Instant> stopping_since;

@@ -42,6 +42,56 @@ TEST(Repair, AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete) {
   }
 }
 
+// Writes a hash of about a megabyte.
+void WriteLargeHash(Cluster& cluster) {
+  for (int i = 0; i < 50; ++i) {
+    std::string line = "HSET h";
+    for (int j = 0; j < 20; ++j)
+      line += " f" + std::to_string(i * 20 + j) + " " + std::string(1000, 'v');
+    ASSERT_EQ(cluster.Ask(n1, line), "(integer) 20");
+  }
+  cluster.RunFor(Seconds(1));
+}
+
+TEST(Repair, CopiesOnlyTheChangesOfALargeObject) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.engines_differ = false;
+  options.engines = {};
+  options.engines.lsm.memtable_bytes = 64 << 10;
+  options.engines.lsm.changes_kept = 64;
+  Cluster cluster(options, 1);
+  WriteLargeHash(cluster);
+  cluster.Crash(n3);
+  for (int i = 0; i < 1100; ++i) {
+    const std::string field = "new" + std::to_string(i / 2);
+    ASSERT_EQ(cluster.Ask(n1, i % 2 == 0 ? "HSET h " + field + " v" : "HDEL h " + field),
+              "(integer) 1");
+  }
+  cluster.Start(n3);
+  ASSERT_TRUE(cluster.Converges());
+  const ShardStats stats = cluster.host(n3, ShardId()).replica().stats();
+  EXPECT_EQ(stats.copied_by_changes, 1u);
+  EXPECT_LT(stats.copied_bytes, 10'000u);
+}
+
+TEST(Repair, ServesALargeObjectWhileItIsCopied) {
+  WorldOptions options = Cluster::Options(3, /*repair=*/true);
+  options.shard->copy_piece_bytes = 1000;
+  Cluster cluster(options, 1);
+  WriteLargeHash(cluster);
+  ReplicaHost& host = cluster.host(n3, ShardId());
+  cluster.Crash(n3);
+  host.WipeDisk();
+  cluster.Start(n3);
+  ASSERT_TRUE(cluster.RunUntil([&] { return host.holds() && host.replica().stats().copies > 0; },
+                               Seconds(10)));
+  EXPECT_EQ(cluster.Ask(n3, "HLEN h"), "(integer) 1000");
+  EXPECT_EQ(cluster.Ask(n3, "HDEL h f7"), "(integer) 1");
+  EXPECT_EQ(cluster.Ask(n3, "HEXISTS h f7"), "(integer) 0");
+  EXPECT_LT(host.replica().stats().copied_bytes, 500'000u);
+  EXPECT_TRUE(cluster.Converges());
+}
+
 TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
     Cluster cluster(3, seed, /*repair=*/true);
