@@ -38,6 +38,7 @@ class PosixConsole : public Console {
   bool Print(std::string_view text) override;
   bool PrintError(std::string_view text) override;
   std::optional<std::string> ReadLine(bool secret) override;
+  absl::StatusOr<std::string> Read(size_t length) override;
   bool IsTerminal(Channel channel) const override;
   Duration UtcOffsetAt(WallTime time) const override;
 };
@@ -62,6 +63,13 @@ std::optional<std::string> PosixConsole::ReadLine(bool secret) {
   std::string line;
   if (!std::getline(std::cin, line)) return std::nullopt;
   return line;
+}
+
+absl::StatusOr<std::string> PosixConsole::Read(size_t length) {
+  std::string bytes(length, '\0');
+  bytes.resize(std::fread(bytes.data(), 1, length, stdin));
+  if (std::ferror(stdin) != 0) return absl::UnavailableError("cannot read the standard input");
+  return bytes;
 }
 
 bool PosixConsole::IsTerminal(Channel channel) const {

@@ -83,6 +83,7 @@ class Computer : public ::paxsim::Process {
     // immediate restart has already begun by then, but its program has not run yet.
     std::function<void(const ProcessEnd&)> on_end = nullptr;
     std::map<std::string, std::string> environment = {};  // the environment variables by name
+    std::string input = {};                               // the bytes that Console::Read returns
   };
 
   // Creates the only host of the machine `id`. Its address is DefaultAddress(id), and it is off and

@@ -57,6 +57,7 @@ void Computer::StartProcess() {
   started_ = command_;
   system_ = std::make_unique<SimSystem>(this, &stream_stack(), processors_, started_.environment,
                                         started_.on_log);
+  system_->console().set_input(started_.input);
   if (simulation_->observed()) {
     simulation_->Remark(
         node_, absl::StrCat("runs ", started_.name, " ", absl::StrJoin(started_.arguments, " ")));

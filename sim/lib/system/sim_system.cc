@@ -236,6 +236,12 @@ bool SimConsole::Print(std::string_view text) {
   return true;
 }
 
+absl::StatusOr<std::string> SimConsole::Read(size_t length) {
+  std::string bytes = input_.substr(0, length);
+  input_.erase(0, length);
+  return bytes;
+}
+
 bool SimConsole::PrintError(std::string_view text) {
   if (process_->ended()) return false;
   errors_ += text;

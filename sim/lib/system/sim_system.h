@@ -20,7 +20,7 @@
 
 namespace paxsim {
 
-// Collects the output of a process until the process ends. The standard input is empty.
+// Collects the output of a process until the process ends. Only Read sees the standard input.
 class SimConsole : public Console {
  public:
   // `on_log` may be null. It receives each complete line of the standard error stream.
@@ -30,15 +30,17 @@ class SimConsole : public Console {
   bool Print(std::string_view text) override;
   bool PrintError(std::string_view text) override;
   std::optional<std::string> ReadLine(bool) override { return std::nullopt; }
+  absl::StatusOr<std::string> Read(size_t length) override;
   bool IsTerminal(Channel) const override { return false; }
 
+  void set_input(std::string input) { input_ = std::move(input); }
   const std::string& output() const { return output_; }
   const std::string& errors() const { return errors_; }
 
  private:
   const ::paxsim::Process* const process_;
   const std::function<void(std::string_view)> on_log_;
-  std::string output_, errors_;
+  std::string input_, output_, errors_;
   size_t logged_ = 0;  // the number of bytes of errors_ that on_log_ has received
 };
 

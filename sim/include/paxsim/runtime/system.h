@@ -66,6 +66,8 @@ class Console {
   // Returns the next line of the standard input without its end, or nullopt if there is none. If
   // `secret` is true, a terminal does not show what is typed.
   virtual std::optional<std::string> ReadLine(bool secret) = 0;
+  // Returns the next `length` bytes of the standard input, or fewer at its end.
+  virtual absl::StatusOr<std::string> Read(size_t /*length*/) { return std::string(); }
   virtual bool IsTerminal(Channel channel) const = 0;
   // Returns how far the time zone in which times are printed is ahead of UTC at the given time.
   virtual Duration UtcOffsetAt(WallTime) const { return Duration(); }
