@@ -158,7 +158,7 @@ std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
       LookAt("").spec,           ListKeys("", "", 0).spec,  ClearObject("").spec,
       CountKeysOf("").spec,      FieldsFrom("", "").spec,   LevelsOf({}).spec,
       DumpObject("", 0, 0).spec, FieldsPage("", 0, 0).spec, ConvertHash("").spec,
-      &kRepeatedScript};
+      DumpPage("", 0, 0).spec,   &kRepeatedScript};
   for (const CommandSpec* own : kInternal) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);

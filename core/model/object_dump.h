@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "core/model/command.h"
 
 namespace paxosstore::model {
@@ -19,6 +20,8 @@ namespace paxosstore::model {
 // The data format that the cluster must use before the DumpObject command may be sent. A node of an
 // older version closes the connection if that command is forwarded to it.
 inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
+// The data format that the cluster must use before the DumpPage command may be sent.
+inline constexpr uint32_t kDataFormatOfDumpPages = 15;
 
 // Returns an internal read command that dumps `object` as batches of commands that recreate it.
 // It reads the batches from index `first` on, as many as fit in `bytes_max` (possibly none).
@@ -29,9 +32,23 @@ inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
 // The checksum tells a reader whether the batches that it already has belong to the same state.
 Command DumpObject(std::string object, uint64_t first, uint64_t bytes_max);
 
+// Returns an internal read command that asks for one page of a dump of `object`. All pages come
+// from one snapshot, which a replica keeps for the backup with the id `backup`
+// (core/replica/requests/open_dumps.h). `checksum` covers the batches of the earlier pages, and is
+// 0 for the first page. The reply has the form of DumpObject's. The command must be alone in its
+// request.
+Command DumpPage(std::string object, int64_t backup, uint64_t checksum);
+bool IsDumpPage(const Command& command);
+
+// Dumps `keys` in pages that have the form of DumpObject's reply. Passes each page except the last
+// to `visit`, and returns the last. If `visit` returns false, the result must be discarded.
+Reply DumpInPages(Keyspace& keys, absl::FunctionRef<bool(Reply page)> visit);
+
 // Returns the checksum of a sequence of strings, given the checksum of all but its last string.
 uint64_t ExtendChecksum(uint64_t checksum, std::string_view bytes);
 
+// Encodes commands, each a list of words, as one batch.
+std::string EncodeBatch(const std::vector<std::vector<std::string>>& commands);
 // Decodes one batch of an object's dump into its commands, each a list of words. Returns nullopt if
 // `batch` is malformed, or has a command that no dump contains.
 std::optional<std::vector<std::vector<std::string>>> DecodeBatch(std::string_view batch);

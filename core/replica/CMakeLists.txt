@@ -15,6 +15,7 @@ paxosstore_library(core_replica
     requests/delegated_requests.cc requests/delegation.cc
     requests/expiry.cc requests/fairness.cc requests/held_answers.cc requests/invariants.cc requests/load_limit.cc
     requests/long_reads.cc
+    requests/open_dumps.cc
     requests/long_writes.cc requests/sliced_evaluation.cc
     requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc requests/waiting.cc
     requests/waiting_order.cc requests/writer.cc rows/active_rows.cc rows/bundle_sender.cc rows/invariants.cc

@@ -33,7 +33,7 @@ bool HasReasonToWait(const Object& object, const ShardCore& core, const Members&
 void Requests::CheckInvariants() const {
   const bool has_rows = core_->row_path != nullptr && !core_->row_path->idle();
   CHECK(queue.size() == 0 || has_rows || queue.HasScheduled() || !deadlines.empty() ||
-        !long_reads_.empty());
+        !long_reads_.empty() || !dumps_.idle());
   int checked = 0;
   for (const Object& object : deadlines.active()) {
     if (++checked > kActiveObjectsChecked) break;
@@ -49,6 +49,7 @@ void Requests::CheckInvariants() const {
   changes.CheckInvariants();
   answers.CheckInvariants();
   long_reads_.CheckInvariants();
+  dumps_.CheckInvariants();
 }
 
 void RequestQueue::CheckInvariants() const {

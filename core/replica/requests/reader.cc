@@ -10,6 +10,7 @@
 #include "core/base/decision.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
+#include "core/model/object_dump.h"
 
 namespace paxosstore {
 namespace {
@@ -135,6 +136,10 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
     bool changed = evaluator_->Run(object, **op, replies);
     if (Evaluator::TookTooLong(object)) {
       evaluator_->Reset(object);
+      if (std::ranges::any_of((*op)->request.commands, model::IsDumpPage)) {
+        dumps_->Serve(object, std::move(*op));
+        continue;
+      }
       if ((*op)->HoldsQueue()) {
         put_back(op);
         long_writes_->Start(object, /*confirmed=*/true);

@@ -9,13 +9,15 @@
 #include "core/replica/requests/evaluator.h"
 #include "core/replica/requests/long_reads.h"
 #include "core/replica/requests/long_writes.h"
+#include "core/replica/requests/open_dumps.h"
 
 namespace paxosstore {
 
 class Reader {
  public:
   Reader(ShardCore* core, const ShardClock* clock, Objects* objects, Copier* copier,
-         RequestQueue* queue, Evaluator* evaluator, LongReads* long_reads, LongWrites* long_writes)
+         RequestQueue* queue, Evaluator* evaluator, LongReads* long_reads, LongWrites* long_writes,
+         OpenDumps* dumps)
       : core_(core),
         clock_(clock),
         objects_(objects),
@@ -23,7 +25,8 @@ class Reader {
         queue_(queue),
         evaluator_(evaluator),
         long_reads_(long_reads),
-        long_writes_(long_writes) {}
+        long_writes_(long_writes),
+        dumps_(dumps) {}
 
   // Starts one quorum round that confirms the local copy of the object for all the reads in `ops`.
   // REQUIRES: `ops` is not empty.
@@ -47,6 +50,7 @@ class Reader {
   Evaluator* evaluator_;
   LongReads* long_reads_;
   LongWrites* long_writes_;
+  OpenDumps* dumps_;
 };
 
 }  // namespace paxosstore

@@ -104,8 +104,9 @@ Requests::Requests(ShardCore* core, Members* members, Objects* objects, Copier* 
       delegation_(core, members, objects, &queue, &evaluator_),
       long_reads_(core, &members->wall_clock, objects, &queue),
       long_writes_(core, &members->wall_clock, objects, &queue, &fairness),
+      dumps_(core, objects, copier, &queue),
       reader_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &long_reads_,
-              &long_writes_),
+              &long_writes_, &dumps_),
       writer_(core, &members->wall_clock, objects, copier, &queue, &evaluator_, &reader_,
               &long_writes_, &fairness, &delegation_) {
   core->scheduler = this;
@@ -327,6 +328,7 @@ void Requests::RefuseAll(const char* why) {
   listing.RefuseAll(why);
   waiting.RefuseAll(why);
   long_reads_.RefuseAll(why);
+  dumps_.RefuseAll(why);
   answers.DropAll();
   objects_->ForEach([&](Object& object) { Refuse(object, why); });
   queue.ForgetAll();
@@ -353,7 +355,7 @@ bool Requests::Vacate(const SlotSet& slots) {
       std::ranges::any_of(members_->configuration.AllGroups(), [&](const SlotGroup& group) {
         return group.Has(core_->seam.self) && !(group.slots - slots).empty();
       });
-  if (!keeps_some && !(long_reads_.empty() && answers.empty())) return false;
+  if (!keeps_some && !(long_reads_.empty() && dumps_.idle() && answers.empty())) return false;
   return std::ranges::none_of(deadlines.active(), [&goes](const Object& object) {
     return goes(object.name) && OwesAnswer(object);
   });

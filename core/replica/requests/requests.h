@@ -77,7 +77,8 @@ class Requests final : public RequestScheduler, public ObjectListener {
   // True if no request is in progress.
   bool idle() {
     return deadlines.active().empty() && !queue.HasScheduled() && long_reads_.empty() &&
-           answers.empty() && (core_->row_path == nullptr || core_->row_path->idle());
+           dumps_.idle() && answers.empty() &&
+           (core_->row_path == nullptr || core_->row_path->idle());
   }
 
   // Checks that the count of open requests is nonzero only if some component holds a request, and
@@ -111,6 +112,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   Delegation delegation_;
   LongReads long_reads_;
   LongWrites long_writes_;
+  OpenDumps dumps_;
   Reader reader_;
   Writer writer_;
 };

@@ -23,6 +23,7 @@ class PageLimits final : public Oracle {
     const model::Command& command = request.commands[0];
     if (command.spec == of_fields_ || command.spec == of_keys_ || command.spec == of_dump_)
       open_[call.ticket] = {command.spec, std::stoull(command.args[2])};
+    if (model::IsDumpPage(command)) open_[call.ticket] = {of_dump_, UINT64_MAX};
   }
 
   void OnResult(const ServedCall& call, const Result& result) override {

@@ -4,6 +4,7 @@
 
 #include "core/base/codec.h"
 #include "core/base/crc32c.h"
+#include "core/model/keyspace.h"
 #include "core/model/object_dump.h"
 #include "tests/core/model/run_command.h"
 
@@ -109,6 +110,29 @@ TEST(DumpingTest, AnObjectIsDumpedInPiecesWhoseChecksumShowsAChange) {
   EXPECT_NE(
       static_cast<uint64_t>(Evaluate(DumpObject("t", batches, 1), state).reply.items[1].integer),
       checksum);
+}
+
+TEST(DumpingTest, PagesHaveTheBatchesAndChecksumsOfSeparateReads) {
+  WholeState state = With({});
+  for (int i = 0; i < 1000; ++i) RunCommand({"RPUSH", "t", std::string(5000, 'v')}, state);
+  std::vector<Reply> pages;
+  {
+    Keyspace keys(state.head, state.elements);
+    const Reply last = DumpInPages(keys, [&](Reply page) {
+      pages.push_back(std::move(page));
+      return true;
+    });
+    pages.push_back(last);
+  }
+  EXPECT_GE(pages.size(), 3u);
+  uint64_t batches = 0;
+  for (const Reply& page : pages) {
+    Reply rest = Evaluate(DumpObject("t", batches, 1 << 30), state).reply;
+    rest.items[0].integer = rest.items.size() > page.items.size() ? 1 : 0;
+    rest.items.resize(page.items.size());
+    EXPECT_TRUE(page == rest) << "from batch " << batches;
+    batches += page.items.size() - 2;
+  }
 }
 
 TEST(DumpingTest, WhatIsNotThereIsNull) {
