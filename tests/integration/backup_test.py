@@ -4,11 +4,13 @@
 `paxosctl backup`, `restore`, `export` and `recover` on real nodes.
 """
 
+import ctypes
 import json
 import os
 import pathlib
 import shutil
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
@@ -54,6 +56,17 @@ if not NIGHTLY:
 
 def commands(text):
     return [line.replace("%", prefix).split() for prefix in ("", "{tag}") for line in text.replace("\n", ";").split(";")]
+
+
+def decompressed(backup):
+    """Returns the contents of all blocks of a backup (net/admin/backup_file.h)."""
+    zstd, at, blocks = ctypes.CDLL("libzstd.so.1"), backup.index(b"\n") + 1, []
+    while backup[at] == ord("z"):
+        length, size = struct.unpack_from("<II", backup, at + 1)
+        blocks.append(ctypes.create_string_buffer(size))
+        zstd.ZSTD_decompress(blocks[-1], ctypes.c_size_t(size), backup[at + 9:at + 5 + length], ctypes.c_size_t(length - 4))
+        at += length + 13
+    return b"".join(block.raw for block in blocks)
 
 
 class AnswerLosingProxy(threading.Thread):
@@ -214,6 +227,8 @@ class Backups(unittest.TestCase):
 
     def test_the_keys_of_a_tag_are_of_one_moment(self):
         self.nodes.ask(1, ("MSET", "{t}0", "token", *[word for i in range(3000) for word in (f"{{t}}other{i}", "v")]))
+        for i in range(200 if NIGHTLY else 6):  # The dump takes several pages.
+            self.nodes.ask(1, ("SET", f"{{t}}large{i}", "v" * (1 << 20)))
         stop = threading.Event()
 
         def rename():
@@ -227,8 +242,35 @@ class Backups(unittest.TestCase):
         self.addCleanup(stop.set)
         for _ in range(10):
             self.ctl("backup", self.address(1), self.file)
-            self.assertEqual(self.file.read_bytes().count(b"token"), 1)
+            self.assertEqual(decompressed(self.file.read_bytes()).count(b"token"), 1)
             self.file.unlink()
+
+    def test_a_backup_is_compressed_verified_and_restored_through_pipes(self):
+        def pipe(*words, given=b"", code=0):
+            done = subprocess.run([self.paxosctl, *words, "-"], input=given, capture_output=True, check=False, timeout=4 * TIMEOUT)
+            self.assertEqual(done.returncode, code, done.stderr)
+            return done
+        self.nodes.ask(1, *commands(WRITES), *[("RPUSH", "large", str(i) * (1 << 20)) for i in range(4)])
+        reads = [*commands(READS), ("LRANGE", "large", 0, -1)]
+        before = self.nodes.ask(1, *reads)
+        backup = pipe("backup", self.address(1))
+        self.assertLess(len(backup.stdout), 100_000)
+        self.nodes.end()
+        self.assertIn(backup.stderr.split()[-1], pipe("verify-backup", given=backup.stdout).stdout)
+        pipe("verify-backup", given=backup.stdout[:-13], code=1)
+        self.start_empty_cluster()
+        self.assertIn(b"the restore is incomplete", pipe("restore", self.address(2), given=backup.stdout[:-13], code=2).stderr)
+        pipe("restore", self.address(2), given=backup.stdout)
+        self.assertTrue(self.nodes.ask(3, *reads) == before)
+
+    def test_small_objects_share_the_commands_of_a_restore(self):
+        self.nodes.ask(1, *[write for i in range(1000) for write in (("SET", f"s{i}", i), ("HSET", f"h{i}", "f", i))])
+        self.ctl("backup", self.address(1), self.file)
+        self.start_empty_cluster()
+        self.ctl("restore", self.address(1), self.file)
+        stats = self.nodes.ask(1, ("INFO", "stats"))[0]
+        self.assertLess(int(stats.split("total_commands_processed:")[1].split()[0]), 1000)
+        self.assertEqual(len(self.nodes.ask(2, ("KEYS", "*"))[0]), 2000)
 
     def test_a_restore_that_loses_an_answer_does_nothing_twice(self):
         items = [f"item{i}" for i in range(12_000)]

@@ -8,7 +8,7 @@ namespace paxosstore::admin {
 void AddBackupFlags(const CliCommand& command, BackupFlags* flags) {
   command.Text("ADDRESS", &flags->address, "The client address of any node, as host:port")
       .Required();
-  command.Text("FILE", &flags->file, "The backup").Required();
+  command.Text("FILE", &flags->file, "The backup, or - for a pipe").Required();
   command.Number("--timeout", &flags->timeout_s,
                  "Seconds to wait for a reply before trying another node", 1, 86'400);
 }

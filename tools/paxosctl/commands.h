@@ -24,6 +24,7 @@ void AddClusterChanges(System& system, const CliCommand& cluster);
 void AddLogDump(System& system, const CliCommand& log);
 void AddLogVerify(System& system, const CliCommand& log);
 void AddEngineStats(System& system, const CliCommand& engine);
+void AddVerifyBackup(System& system, const CliCommand& paxosctl);
 void AddBackup(System& system, const CliCommand& paxosctl);
 void AddRestore(System& system, const CliCommand& paxosctl);
 void AddExport(System& system, const CliCommand& paxosctl);

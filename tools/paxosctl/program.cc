@@ -76,6 +76,7 @@ int RunPaxosctl(System& base, const std::vector<std::string>& arguments) {
   AddEngineStats(system, engine);
   AddHealth(system, line);
   AddBackup(system, line);
+  AddVerifyBackup(system, line);
   AddRestore(system, line);
   AddExport(system, line);
   AddRecover(system, line);
