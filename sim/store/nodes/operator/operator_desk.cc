@@ -85,6 +85,8 @@ OperatorDesk::Outcome OperatorDesk::Run(const Invocation& invocation) {
       command.environment["PAXOSCTL_CACERT"] = std::string(kConfigDirectory) + "/" + kCaFile;
     }
     if (!invocation.has_credentials) command.environment.clear();
+    command.environment["TMPDIR"] = kWorkDirectory;
+    command.input = invocation.input;
     machine->set_command(std::move(command));
     IoErrors& errors = cluster_->io_errors(machine->id()) = {};
     if (const auto& error = invocation.io_error) errors.Arm(error->first, error->second);

@@ -33,6 +33,7 @@ class OperatorDesk {
     std::optional<std::pair<IoCall, uint64_t>> io_error = std::nullopt;
     // If false, the command gets neither the password nor the certificate authorities.
     bool has_credentials = true;
+    std::string input = {};  // the standard input of the command
   };
   struct Outcome : ProcessEnd {
     FileTree files;                // the contents of kWorkDirectory afterwards
