@@ -224,6 +224,17 @@ bool VisitTable(Keyspace& keys, const std::string& key, const KeyEntry& entry, E
 
 }  // namespace
 
+std::vector<Words> HalvesOf(Words words) {
+  const bool has_pairs = words[0] == "HSET" || words[0] == "ZADD";
+  if (!has_pairs && words[0] != "RPUSH" && words[0] != "SADD") return {std::move(words)};
+  const ptrdiff_t width = has_pairs ? 2 : 1, elements = (std::ssize(words) - 2) / width;
+  if (elements < 2) return {std::move(words)};
+  const auto middle = words.begin() + 2 + elements / 2 * width;
+  Words first(words.begin(), middle);
+  words.erase(words.begin() + 2, middle);
+  return {std::move(first), std::move(words)};
+}
+
 bool IsUsedToRebuild(std::string_view command) {
   constexpr std::string_view kUsed[] = {"set",          "hset",         "rpush", "sadd",  "zadd",
                                         "table.create", "table.upsert", "xadd",  "xtrim", "xsetid",

@@ -22,6 +22,9 @@ bool VisitRebuild(Keyspace& keys, const std::string& key, VisitWords visit);
 // Otherwise it is like VisitRebuild.
 bool VisitReplacement(Keyspace& keys, const std::string& key, VisitWords visit);
 
+// Divides a command that adds several elements into two. Returns any other command unchanged.
+std::vector<Words> HalvesOf(Words words);
+
 // Returns whether `command`, a name in lower case, is one of the commands that VisitRebuild uses to
 // recreate keys.
 bool IsUsedToRebuild(std::string_view command);

@@ -17,6 +17,7 @@
 #include "core/base/threshold.h"
 #include "core/cluster/declared_objects.h"
 #include "core/model/object_dump.h"
+#include "core/model/rebuild.h"
 
 namespace paxosstore::admin {
 namespace {
@@ -41,18 +42,6 @@ absl::Status WriteTogether(StoreClient& store, const std::vector<StoreClient::Wo
   return absl::OkStatus();
 }
 
-// Divides a command that adds several elements into two. Returns any other command unchanged.
-std::vector<StoreClient::Words> HalvesOf(StoreClient::Words words) {
-  const bool has_pairs = words[0] == "HSET" || words[0] == "ZADD";
-  if (!has_pairs && words[0] != "RPUSH" && words[0] != "SADD") return {std::move(words)};
-  const ptrdiff_t width = has_pairs ? 2 : 1, elements = (std::ssize(words) - 2) / width;
-  if (elements < 2) return {std::move(words)};
-  const auto middle = words.begin() + 2 + elements / 2 * width;
-  StoreClient::Words first(words.begin(), middle);
-  words.erase(words.begin() + 2, middle);
-  return {std::move(first), std::move(words)};
-}
-
 // Writes the commands together, or in smaller parts if the store refuses them as too large. Even
 // short commands can write much: a sorted set's index repeats the names of neighbouring members.
 absl::Status WriteInParts(StoreClient& store, std::vector<StoreClient::Words> commands) {
@@ -60,7 +49,7 @@ absl::Status WriteInParts(StoreClient& store, std::vector<StoreClient::Words> co
   // After another status than Aborted, an earlier attempt may have taken effect.
   if (!absl::IsAborted(written) || !absl::StartsWith(written.message(), "ERR not done"))
     return written;
-  if (commands.size() == 1) commands = HalvesOf(std::move(commands[0]));
+  if (commands.size() == 1) commands = model::HalvesOf(std::move(commands[0]));
   if (commands.size() == 1) return written;
   const auto middle = commands.begin() + std::ssize(commands) / 2;
   RETURN_IF_ERROR(WriteInParts(store, {commands.begin(), middle}));
