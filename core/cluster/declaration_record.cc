@@ -17,6 +17,13 @@ bool ReadDeclared(Decoder& in, DeclaredObjects& declared) {
   return true;
 }
 
+bool ReadKeyMoves(Decoder& in, DeclarationRecord& record) {
+  record.committed_moves = in.Varint();
+  if (in.rest().empty()) return true;
+  KeyMove& move = record.move.emplace(KeyMove{in.Varint(), NodeId(in.Varint32()), {}});
+  return ReadDeclared(in, move.targets);
+}
+
 }  // namespace
 
 std::string Encode(const DeclarationRecord& record) {
@@ -36,6 +43,13 @@ std::string Encode(const DeclarationRecord& record) {
     PutBytes(out, object);
     PutVarint(out, floor);
   }
+  if (record.committed_moves == 0 && !record.move.has_value()) return out;
+  PutBytes(out, "");
+  PutVarint(out, record.committed_moves);
+  if (!record.move.has_value()) return out;
+  PutVarint(out, record.move->id);
+  PutVarint(out, record.move->mover.value());
+  PutDeclared(out, record.move->targets);
   return out;
 }
 
@@ -53,6 +67,7 @@ std::optional<DeclarationRecord> DecodeDeclarationRecord(std::string_view bytes)
     record.paused.emplace(in.Varint32());
   while (in.ok() && !in.rest().empty()) {
     const std::string object(in.Bytes());
+    if (object.empty() && ReadKeyMoves(in, record)) break;
     if (!object.starts_with(kPrefixMarker)) return std::nullopt;
     record.token_floors[object] = in.Varint();
   }

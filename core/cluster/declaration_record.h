@@ -8,7 +8,9 @@
 //   0, or 1 and the next objects in the same form
 //   the number of requests, and for each its node and its checksum
 //   the number of paused nodes, and their ids
-//   up to the end, for each token floor the name of its object and its value
+//   for each token floor, the name of its object and its value
+//   if a key move is in progress or was ever committed: an empty string, and the committed moves
+//   if one is in progress: its id, its mover, and its targets in the form of the agreed objects
 #ifndef PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
 #define PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
 
@@ -27,6 +29,20 @@ namespace paxosstore {
 // The first data format in which the record may have token floors.
 inline constexpr uint32_t kDataFormatOfTokenFloors = 15;
 
+// The first data format in which existing keys can be moved into a declared object.
+inline constexpr uint32_t kDataFormatOfKeyMoves = 15;
+
+// A change of the declarations that moves existing keys. It has two phases. While the record has
+// `next`, the keys are copied. Afterwards the copies that `agreed` does not use are deleted.
+struct KeyMove {
+  // A random number that identifies the current phase. Replicas refuse the requests of other
+  // phases.
+  uint64_t id = 0;
+  NodeId mover;             // the node that copies the keys
+  DeclaredObjects targets;  // the objects of the new prefixes
+  friend bool operator==(const KeyMove&, const KeyMove&) = default;
+};
+
 struct DeclarationRecord {
   // Every write increments the revision, so that a delayed write cannot succeed.
   uint64_t revision = 0;
@@ -35,12 +51,15 @@ struct DeclarationRecord {
   std::optional<DeclaredObjects> next;
   // For each member whose file differs from `agreed`, a checksum of the declarations in that file.
   std::map<NodeId, uint32_t> requests;
-  // The members that have stopped serving the keys that the change to `next` would move.
+  // The members that have stopped serving the keys that the change to `next` would move. In the
+  // second phase of a key move, these are the members that know that the first one has ended.
   std::set<NodeId> paused;
   // For the object of each prefix that was added or removed, the largest token (RequestId::token)
   // of a request on its keys that may have taken effect before. Their new objects do not remember
   // it.
   std::map<std::string, uint64_t> token_floors = {};
+  uint64_t committed_moves = 0;
+  std::optional<KeyMove> move = {};
   friend bool operator==(const DeclarationRecord&, const DeclarationRecord&) = default;
 };
 

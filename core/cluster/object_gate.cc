@@ -6,6 +6,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/cluster/members_object.h"
+#include "core/model/move_marker.h"
 #include "core/model/whole_state.h"
 
 namespace paxosstore {
@@ -15,11 +16,22 @@ constexpr char kDeclarationsUnread[] = "this node has not read the cluster's sin
 constexpr char kDeclarationsNotAgreed[] =
     "the nodes have not agreed on the single_objects for this key yet; see single_objects_state in "
     "INFO";
+constexpr char kKeysAreMoving[] = "keys are being moved to a new object of single_objects";
+constexpr char kOtherKeyMove[] = "this node does not know this phase of the key move";
 constexpr char kDatabaseNeedsUpgrade[] =
     "a database that is not declared in single_objects needs data format 15; upgrade and connect "
     "all nodes";
 
+bool IsOfKeyMove(const Request& request) {
+  return model::MoveIdOf(request.commands[0]).has_value();
+}
+
 }  // namespace
+
+bool ObjectGate::MayHarmMovedKeys(const Request& request) {
+  return !request.commands.empty() && model::IsAboutWholeObject(request.commands[0]) &&
+         MayWrite(request) && (IsOfKeyMove(request) || request.object.starts_with(kPrefixMarker));
+}
 
 const char* ObjectGate::FindRefusal(const Request& request) const {
   const std::string& object = request.object;
@@ -33,8 +45,12 @@ const char* ObjectGate::FindRefusal(const Request& request) const {
   }
   if (!node_->NeedsRecord()) return IsDeclaredObject(object) ? kDeclarationsNotAgreed : nullptr;
   if (!record_.has_value()) return kDeclarationsUnread;
+  if (const std::optional<uint64_t> id = model::MoveIdOf(request.commands[0]))
+    return record_->move.has_value() && record_->move->id == *id ? nullptr : kOtherKeyMove;
   const bool is_used = record_->agreed.Uses(object);
   const bool will_be_used = record_->next.has_value() ? record_->next->Uses(object) : is_used;
+  if (record_->move.has_value() && is_used != will_be_used && !PLANTED_BUG(kMovingKeysServed))
+    return kKeysAreMoving;
   // An object that is about to lose its keys to a new declaration still answers internal
   // whole-object commands, because the search for conflicting keys has to list its keys.
   if (model::IsAboutWholeObject(request.commands[0]))
@@ -55,7 +71,8 @@ uint64_t ObjectGate::LowestToken(const std::string& object) const {
 }
 
 std::optional<Result> ObjectGate::Expiration(const Request& request) const {
-  if (!request.id.IsNamedByClient() || !MayWrite(request)) return std::nullopt;
+  if (!request.id.IsNamedByClient() || !MayWrite(request) || IsOfKeyMove(request))
+    return std::nullopt;
   Result expired{Outcome::kExpired, {}, EntryId(), {}};
   expired.token = LowestToken(request.object);
   if (request.id.token >= expired.token) return std::nullopt;
@@ -68,7 +85,8 @@ void ObjectGate::Correct(const Request& request, Result& result) const {
   if (const char* const why = FindRefusal(request)) {
     DECISION(request.object, "withholds the result of {}: {}", request, why);
     result = {MayWrite(request) ? Outcome::kUnknown : Outcome::kRefused, {}, EntryId(), why};
-  } else if (DatabaseOfObject(request.object) == 0 && !record_->agreed.Uses(request.object)) {
+  } else if (DatabaseOfObject(request.object) == 0 && !record_->agreed.Uses(request.object) &&
+             !IsOfKeyMove(request)) {
     // A write that was never acknowledged may have reached the object after the change. Scans and
     // backups must not show its key.
     model::WholeState empty;
@@ -77,6 +95,7 @@ void ObjectGate::Correct(const Request& request, Result& result) const {
 }
 
 void ObjectGate::Follow(const DeclarationRecord& record, uint64_t joins) {
+  has_followed_ = true;
   if (joins >= joined_at_) record_ = record;
 }
 

@@ -33,6 +33,11 @@ class ObjectGate {
   const char* Refusal(const Request& request) const {
     return node_->NeedsRecord() || request.object[0] == '{' ? FindRefusal(request) : nullptr;
   }
+  // Returns whether Refusal must be asked again each time that `request` is evaluated. That holds
+  // for the writes that would destroy moved keys if they ran late.
+  bool MustRecheck(const Request& request) const {
+    return has_followed_ && MayHarmMovedKeys(request);
+  }
   // Returns the lowest token that a named write to `object` may have, which is 0 unless a change of
   // the declarations has affected the object. It is in the future if clocks were ahead at that
   // time.
@@ -55,11 +60,13 @@ class ObjectGate {
   void SetMember(bool is_member);
 
  private:
+  static bool MayHarmMovedKeys(const Request& request);
   const char* FindRefusal(const Request& request) const;
   void Correct(const Request& request, Result& result) const;
 
   NodeState* node_;
   std::optional<DeclarationRecord> record_;
+  bool has_followed_ = false;  // whether Follow has ever been called
   bool is_member_ = true;
   uint64_t joined_at_ = 0;  // the node's count of joins after it has last joined this shard
 };

@@ -1,6 +1,6 @@
 paxosstore_library(core_model
   SOURCES attached_messages.cc change_counts.cc collection.cc command.cc command_table.cc cursor.cc datum.cc element_name.cc
-    errors.cc glob.cc key_prefixes.cc key_table.cc key_versions.cc keyspace.cc number.cc object_dump.cc object_state.cc
+    errors.cc glob.cc key_prefixes.cc key_table.cc key_versions.cc keyspace.cc move_marker.cc number.cc object_dump.cc object_state.cc
     options.cc rebuild.cc reply.cc scattered.cc seed.cc sources.cc whole_state.cc
     commands/comparing.cc commands/dumping.cc commands/expiry.cc commands/inspecting.cc commands/keys.cc commands/renaming.cc
     commands/scripts.cc commands/sorting.cc hashes/hashes_read.cc hashes/hashes_write.cc lists/list.cc lists/list_span.cc

@@ -11,6 +11,7 @@
 #include "core/model/errors.h"
 #include "core/model/key_versions.h"
 #include "core/model/keyspace.h"
+#include "core/model/move_marker.h"
 #include "core/model/number.h"
 #include "core/model/object_dump.h"
 #include "core/model/options.h"
@@ -158,7 +159,7 @@ std::variant<Command, Reply> ParseForwarded(std::vector<std::string> argv) {
       LookAt("").spec,           ListKeys("", "", 0).spec,  ClearObject("").spec,
       CountKeysOf("").spec,      FieldsFrom("", "").spec,   LevelsOf({}).spec,
       DumpObject("", 0, 0).spec, FieldsPage("", 0, 0).spec, ConvertHash("").spec,
-      DumpPage("", 0, 0).spec,   &kRepeatedScript};
+      DumpPage("", 0, 0).spec,   MoveMarker("", 0).spec,    &kRepeatedScript};
   for (const CommandSpec* own : kInternal) {
     if (argv[0] != own->name) continue;
     if (!ArityFits(*own, argv.size())) return WrongArityError(own->name);

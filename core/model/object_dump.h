@@ -36,7 +36,7 @@ Command DumpObject(std::string object, uint64_t first, uint64_t bytes_max);
 // from one snapshot, which a replica keeps for the backup with the id `backup`
 // (core/replica/requests/open_dumps.h). `checksum` covers the batches of the earlier pages, and is
 // 0 for the first page. The reply has the form of DumpObject's. The command must be alone in its
-// request.
+// request, or follow a MoveMarker.
 Command DumpPage(std::string object, int64_t backup, uint64_t checksum);
 bool IsDumpPage(const Command& command);
 

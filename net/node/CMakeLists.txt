@@ -12,6 +12,6 @@ paxosstore_library(net_node_identity
   SOURCES data_identity.cc directory_format.cc shard_owner.cc
   LINK core_files net_node_config storage_log absl::str_format absl::strings spdlog::spdlog)
 paxosstore_library(net_node
-  SOURCES address_book.cc declaration_agreement.cc node.cc node_shard.cc
+  SOURCES address_book.cc declaration_agreement.cc key_mover.cc node.cc node_shard.cc
   LINK core_files core_forward core_replica net_server net_shard_host net_transport net_node_config net_node_identity
     net_node_version storage spdlog::spdlog)

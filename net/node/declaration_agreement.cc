@@ -158,6 +158,19 @@ constexpr int64_t kPausePerSearch = 4;
 constexpr auto kAllPauseWithin = THRESHOLD(kDeclarationPause, Seconds(5));
 constexpr Duration kAwaitAgreementMax = Seconds(1);
 
+uint64_t MoveIdIn(const DeclarationRecord& record) {
+  return record.move.has_value() ? record.move->id : 0;
+}
+
+// Returns the prefixes that `a` declares and `b` does not.
+DeclaredObjects PrefixesOnlyIn(const DeclaredObjects& a, const DeclaredObjects& b) {
+  DeclaredObjects only;
+  for (const std::string& object : a.names()) {
+    if (DatabaseOfObject(object) == 0 && !b.Uses(object)) only.Add(object).IgnoreError();
+  }
+  return only;
+}
+
 uint32_t ChecksumOfFile(const NodeConfig& config) {
   return Crc32c(ToString(config.single_objects));
 }
@@ -220,7 +233,7 @@ void DeclarationAgreement::Read() {
 
 void DeclarationAgreement::ReadLater() {
   Report();
-  const bool waits = LacksRecord() || record_.next.has_value() ||
+  const bool waits = LacksRecord() || record_.next.has_value() || record_.move.has_value() ||
                      (config_->single_objects != record_.agreed && refusal_.empty());
   pace_.is_busy = false;
   pace_.delay = kReadsWhileWaiting.After(pace_.delay);
@@ -234,6 +247,10 @@ void DeclarationAgreement::OnRecord(const DeclarationRecord& record, uint64_t jo
            ToString(record.agreed), record.revision, record.next.has_value());
   pace_.delay = {};
   if (record.agreed != record_.agreed) refusal_.clear();
+  if (MoveIdIn(record) != MoveIdIn(record_)) {
+    mover_ = nullptr;
+    pace_.change_seen.reset();
+  }
   record_ = record;
   const auto open = std::make_shared<size_t>(gates_.size());
   for (uint32_t shard = 0; shard < gates_.size(); ++shard) {
@@ -250,12 +267,21 @@ void DeclarationAgreement::OnRecord(const DeclarationRecord& record, uint64_t jo
 }
 
 void DeclarationAgreement::TakeNextStep() {
-  if (!record_.agreed.empty() || record_.next.has_value()) use_.Learn(DeclarationUse::kBegun);
+  if (!record_.agreed.empty() || record_.next.has_value() || record_.move.has_value())
+    use_.Learn(DeclarationUse::kBegun);
   if (use_.announced == DeclarationUse::kBegun && !has_marker_)
     has_marker_ = ReplaceFile(system_->files(), config_->data_dir + "/" + kDeclaresFile, "").ok();
   Report();
+  if (own_move_.has_value() && *own_move_ != MoveIdIn(record_)) {
+    own_move_.reset();
+    CloseMoveRequest(record_.agreed == config_->single_objects
+                         ? ""
+                         : "the move was cancelled; the logs of the members say why");
+  }
   if (record_.next.has_value()) return IsMember() ? ContinueChange() : ReadLater();
   pace_.change_seen.reset();
+  if (record_.move.has_value()) return IsMember() ? ContinueCleanup() : ReadLater();
+  if (context_.server->key_move().Lock()->is_open) return BeginMove();
   if (config_->single_objects == record_.agreed) {
     DeclarationRecord withdrawn = record_;
     return withdrawn.requests.erase(config_->self) > 0 ? Write(std::move(withdrawn)) : ReadLater();
@@ -276,7 +302,8 @@ void DeclarationAgreement::NoteSearch(const absl::Status& verdict, Instant began
     log_->error(
         "{}: single_objects {} is refused: {}. This node serves by the cluster's single_objects "
         "{}. "
-        "Correct the file, or delete all such keys",
+        "Correct the file, or delete all such keys. To keep them under a new prefix, run `paxosctl "
+        "move-keys`",
         config_->file, ToString(config_->single_objects), std::string(verdict.message()),
         ToString(record_.agreed));
   }
@@ -307,6 +334,7 @@ void DeclarationAgreement::ContinueChange() {
   if (!pace_.change_seen.has_value()) pace_.change_seen = Now();
   if (!record_.paused.contains(config_->self) && has_marker_ && context_.unready().empty())
     return EnterPause();
+  if (record_.move.has_value()) return ContinueCopy();
   const auto wait = [this] {
     if (Now() - *pace_.change_seen < kAllPauseWithin) return ReadLater();
     EndChange(absl::UnavailableError("not all members have answered"));
@@ -350,7 +378,103 @@ void DeclarationAgreement::EndChange(const absl::Status& verdict) {
   DeclarationRecord record;
   record.agreed = verdict.ok() ? *record_.next : record_.agreed;
   record.token_floors = record_.token_floors;
+  record.committed_moves = record_.committed_moves;
+  record.move = record_.move;
+  if (record.move.has_value()) {
+    record.move->id = DrawId();
+    if (verdict.ok()) {
+      ++record.committed_moves;
+    } else {
+      log_->warn("single_objects: cancels the key move: {}", std::string(verdict.message()));
+      if (own_move_.has_value())
+        context_.server->key_move().Lock()->failure = std::string(verdict.message());
+    }
+  }
   Write(std::move(record));
+}
+
+void DeclarationAgreement::BeginMove() {
+  const DeclaredObjects& requested = config_->single_objects;
+  const DeclaredObjects targets = PrefixesOnlyIn(requested, record_.agreed);
+  if (!PrefixesOnlyIn(record_.agreed, requested).empty()) {
+    CloseMoveRequest("the files remove or change a prefix; keys move only into added prefixes");
+  } else if (!IsMember() || !context_.unready().empty() ||
+             use_.data_format < kDataFormatOfKeyMoves) {
+    CloseMoveRequest("a move needs all members to be up, and data format 15");
+  } else if (targets.empty()) {
+    CloseMoveRequest("");
+  } else {
+    own_move_ = DrawId();
+    DeclarationRecord record = record_;
+    record.next = requested;
+    record.move = KeyMove{*own_move_, config_->self, targets};
+    return Write(std::move(record));
+  }
+  ReadLater();
+}
+
+void DeclarationAgreement::ContinueCopy() {
+  const NodeId mover = record_.move->mover;
+  if (mover == config_->self && !own_move_.has_value())
+    return EndChange(absl::AbortedError("this node was interrupted"));
+  if (mover_ != nullptr) {
+    context_.server->key_move().Lock()->copied_objects = mover_->visited_objects();
+    return mover_->result().has_value() ? EndChange(*mover_->result()) : ReadLater();
+  }
+  const std::set<NodeId> members = context_.book->Members();
+  if (mover != config_->self && members.contains(mover) && !context_.unready().contains(mover))
+    pace_.change_seen = Now();
+  // The members do not expect a move, so they learn of it only at their next periodic read.
+  if (Now() - *pace_.change_seen - kReadRecordEvery >= kAllPauseWithin)
+    return EndChange(absl::UnavailableError("not all members have answered"));
+  mover == config_->self ? StartMover() : ReadLater();
+}
+
+// Several members may delete at once. To save work, only the first one that is up begins.
+void DeclarationAgreement::ContinueCleanup() {
+  DeclarationRecord record = record_;
+  if (has_marker_ && record.paused.insert(config_->self).second) return Write(std::move(record));
+  if (mover_ == nullptr) {
+    std::set<NodeId> up = context_.book->Members();
+    for (const NodeId node : context_.unready()) up.erase(node);
+    return up.empty() || *up.begin() != config_->self ? ReadLater() : StartMover();
+  }
+  if (!mover_->result().has_value()) return ReadLater();
+  if (!mover_->result()->ok()) {
+    log_->warn("single_objects: repeats the cleanup after a key move: {}",
+               std::string(mover_->result()->message()));
+    mover_ = nullptr;
+    return ReadLater();
+  }
+  record.move.reset();
+  record.paused.clear();
+  Write(std::move(record));
+}
+
+void DeclarationAgreement::StartMover() {
+  if (!std::ranges::includes(record_.paused, context_.book->Members())) return ReadLater();
+  ConfirmMembersAmong(
+      *context_.backend, *context_.placement, record_.paused, [this](bool confirmed) {
+        if (confirmed) {
+          mover_ =
+              std::make_shared<KeyMover>(KeyMover::Context{context_.executor, &system_->clock(),
+                                                           context_.backend, ClientId(DrawId())},
+                                         record_);
+          mover_->Start();
+        }
+        ReadLater();
+      });
+}
+
+void DeclarationAgreement::CloseMoveRequest(const std::string& failure) {
+  const auto request = context_.server->key_move().Lock();
+  request->is_open = false;
+  // If this node has cancelled the move, the request already has the exact reason.
+  if (request->failure.empty() || failure.empty()) request->failure = failure;
+}
+
+uint64_t DeclarationAgreement::DrawId() const {
+  return (system_->NewRandom()->Next(Draw::kClient) >> 2) + 1;
 }
 
 // Replaces the cluster's record of declarations by compare-and-set. A failure needs no handling,
@@ -368,15 +492,20 @@ void DeclarationAgreement::Write(DeclarationRecord record) {
 void DeclarationAgreement::Report() {
   const DeclaredObjects& requested = config_->single_objects;
   net::DeclarationStatus status{record_.agreed, record_.agreed};
+  status.requested = requested;
+  status.committed_moves = record_.committed_moves;
   // Keys that this node wants to declare are sent to their future objects, which refuse them for
   // now. Otherwise the first client could prevent the declaration by creating such a key.
   const auto stays = [&](const std::string& object) {
     return DatabaseOfObject(object) != 0 || requested.Uses(object);
   };
-  if (refusal_.empty() && std::ranges::all_of(record_.agreed.names(), stays))
+  if (refusal_.empty() && !record_.move.has_value() &&
+      std::ranges::all_of(record_.agreed.names(), stays))
     status.routing = requested;
   if (LacksRecord()) {
     status.state = "reading";
+  } else if (record_.move.has_value()) {
+    status.state = record_.next.has_value() ? "moving" : "cleaning";
   } else if (record_.next.has_value()) {
     status.state = "changing";
   } else if (!refusal_.empty()) {

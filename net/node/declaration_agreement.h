@@ -14,6 +14,17 @@
 // A node that starts, or becomes a member, reads the record before it serves. So no member serves
 // by older declarations than the agreed ones. Any member may cancel a change, so a node that dies
 // during one blocks nothing. Safety does not depend on any timeout.
+//
+// If keys prevent a new prefix, an operator can ask a member to move them (CLUSTER MOVEKEYS):
+//
+// 1. That member, the mover, begins a change that has a KeyMove. All members pause as above.
+// 2. The mover copies the keys into the new objects (key_mover.h), and commits the change. The old
+//    objects stay as they are, so any member can cancel the change if the mover fails.
+// 3. Either end gives the KeyMove a new id. Each member enters that its gates know this id. From
+// then
+//    on, no replica evaluates a delayed write of the copy.
+// 4. One member deletes the copies that are not used, and then removes the KeyMove. No other change
+//    begins before that, so these copies never become visible.
 #ifndef PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
 #define PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
 
@@ -27,6 +38,7 @@
 #include "core/cluster/object_gate.h"
 #include "net/node/address_book.h"
 #include "net/node/config.h"
+#include "net/node/key_mover.h"
 #include "net/server/server.h"
 #include "net/transport/declaration_use.h"
 
@@ -74,6 +86,15 @@ class DeclarationAgreement {
   void EnterPause();
   // Commits the change in progress if `verdict` is OK, and otherwise cancels it.
   void EndChange(const absl::Status& verdict);
+  void BeginMove();
+  void ContinueCopy();
+  void ContinueCleanup();
+  // Starts the work of the move's current phase if all members have entered that phase.
+  void StartMover();
+  // Tells the operator's command that its move is committed, or else why it is not.
+  void CloseMoveRequest(const std::string& failure);
+  // Returns a random number that is valid as a client's id.
+  uint64_t DrawId() const;
   void NoteSearch(const absl::Status& verdict, Instant began);
   void Write(DeclarationRecord record);
   // Returns the nodes that keep the cluster from adopting this node's setting single_objects: those
@@ -101,11 +122,15 @@ class DeclarationAgreement {
   // Why this node's request is refused, according to the last search for keys; empty if it is not.
   std::string refusal_;
   net::DeclarationStatus reported_;
+  // The id of the move that this process has begun. It is reset when the copy is known to be over.
+  std::optional<uint64_t> own_move_;
+  std::shared_ptr<KeyMover> mover_;  // null unless this node works on the move's current phase
   struct {
     bool is_busy = false;  // whether a step is in progress; otherwise `timer` may be set
     TimerId timer;
     Duration delay;
     Instant started, next_search;
+    // When this node first saw the current change, or last saw that its keys can be copied.
     std::optional<Instant> change_seen;
   } pace_;
 };

@@ -7,7 +7,7 @@ paxosstore_library(net_server
     object_walk.cc outbox.cc outcome.cc page_selector.cc permissions.cc publish.cc reach.cc relay.cc reply_queue.cc
     scan_cursor.cc script_cache.cc script_commands.cc server.cc server_command.cc server_command_table.cc slow_log.cc
     stop_check.cc submit_all.cc subscribers.cc subscriptions.cc transaction.cc transaction_commands.cc user_limits.cc users.cc
-    client_memory.cc handshake_queue.cc
+    client_memory.cc handshake_queue.cc key_move_commands.cc
   SEPARATE figures.cc info.cc metrics_text.cc readiness.cc shard_backend.cc
   LINK core_forward core_model core_replica paxsim_endpoints net_password_hash net_resp net_transport storage_engines absl::btree
           absl::flat_hash_map absl::str_format absl::strings Boost::headers spdlog::spdlog)

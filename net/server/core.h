@@ -195,6 +195,7 @@ struct SharedState {
   std::atomic<int64_t> keyless_time_us = 0;
   ScriptCache scripts;
   Locked<SlowLog> slow_log;
+  Locked<KeyMoveRequest> key_move;
   // Redis settings that CONFIG SET stores and CONFIG GET returns, but that have no effect.
   Locked<absl::btree_map<std::string, std::string>> kept_settings;
 };

@@ -159,7 +159,9 @@ OptionalReply Keys(ServerCall& call) {
   auto collector = std::make_shared<KeyCollector>();
   collector->backend = call.core.backend;
   collector->pattern = call.argv[1];
-  collector->answer = call.client.Defer();
+  collector->answer = call.client.session().database == 0
+                          ? DeferUnlessKeysMove(call, Outcome::kRefused)
+                          : call.client.Defer();
   collector->Continue(StartOfDatabase(call.client.session().database));
   return std::nullopt;
 }

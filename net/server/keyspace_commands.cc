@@ -142,7 +142,9 @@ OptionalReply FlushAll(ServerCall& call) {
   if (argv.size() > 1 && !has_mode) return model::SyntaxError();
   Backend* backend = call.core.backend;
   if (!backend->QuorumReachable()) return ClusterDownError();
-  ResultFn done = [answer = call.client.Defer(), backend](Result result) mutable {
+  const bool walks = SameWord(argv[0], "flushall") || call.client.session().database == 0;
+  Answer deferred = walks ? DeferUnlessKeysMove(call, Outcome::kUnknown) : call.client.Defer();
+  ResultFn done = [answer = std::move(deferred), backend](Result result) mutable {
     std::move(answer)(result.outcome == Outcome::kOk
                           ? Reply::Ok()
                           : OutcomeError(result, backend->QuorumReachable()));

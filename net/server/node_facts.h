@@ -30,7 +30,16 @@ struct DeclarationStatus {
   std::string state = "agreed";
   // The nodes for which the change that this node's file requests is waiting.
   std::vector<NodeId> awaited = {};
+  DeclaredObjects requested = {};  // the declarations in this node's file
+  uint64_t committed_moves = 0;
   friend bool operator==(const DeclarationStatus&, const DeclarationStatus&) = default;
+};
+
+// The key move that an operator has last asked this node for (CLUSTER MOVEKEYS).
+struct KeyMoveRequest {
+  bool is_open = false;  // whether the move has yet to be committed or cancelled
+  uint64_t copied_objects = 0;
+  std::string failure = {};  // why the move was refused or cancelled; empty if it was not
 };
 
 struct NodeFacts {

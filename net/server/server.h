@@ -50,6 +50,7 @@ class Server {
   void SetDataFormats(DataFormats formats);
   // Also ends the blocking commands that wait at an object to which their keys no longer belong.
   void SetDeclarations(const DeclarationStatus& status);
+  Locked<KeyMoveRequest>& key_move() { return shared_.key_move; }
 
   // Stops accepting clients. If `keeps_serving` is true, open connections are served for a short
   // time, and otherwise their new commands are refused. Commands in flight are finished, and each

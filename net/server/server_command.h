@@ -113,6 +113,11 @@ OptionalReply HashScan(ServerCall& call);
 OptionalReply ClusterBackup(ServerCall& call);
 OptionalReply ClusterDump(ServerCall& call);
 OptionalReply ClusterRestore(ServerCall& call);
+// Handles CLUSTER MOVEKEYS (key_move_commands.cc).
+OptionalReply ClusterMoveKeys(ServerCall& call);
+// Defers the reply of a command that visits all objects. If keys of database 0 move to another
+// object meanwhile, the command may have missed them, so its reply becomes an error with `outcome`.
+Answer DeferUnlessKeysMove(ServerCall& call, Outcome outcome);
 // The handlers of the commands that set up, test and end a connection (connection_commands.cc).
 OptionalReply Ping(ServerCall& call);
 OptionalReply Echo(ServerCall& call);

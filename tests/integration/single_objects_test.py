@@ -158,6 +158,24 @@ class SingleObjectsTest(unittest.TestCase):
         nodes.ask(1, ("DEL", "rq:new"))
         self.await_info(nodes, "single_objects:{ }", 1, 2, 3)
 
+    def test_existing_keys_are_moved_into_a_new_prefix(self):
+        nodes = self.cluster("")
+        names, jobs = [f"rq:{i}" for i in range(700)], [f"{i:0100}" for i in range(5000)]
+        nodes.ask(1, ("MSET", *(word for name in names for word in (name, name))))
+        nodes.ask(1, ("RPUSH", "rq:jobs", *jobs), *commands("MSET {rq:t}a 1 {rq:t}b 2; SET other 3; SET rq: v PXAT 4102444800000"))
+        move = ("move-keys", f"127.0.0.1:{nodes.node(1).port}")
+        self.restart(nodes, DECLARED, 1, 2)
+        self.await_info(nodes, "single_objects_state:refused", 1, 2)
+        self.assertIn("node 3 runs with single_objects { }", self.ctl(*move, code=2))
+        self.restart(nodes, DECLARED, 3)
+        self.await_info(nodes, "single_objects_state:refused", 3)
+        for _ in range(2):
+            self.assertIn(DECLARED, self.ctl(*move))
+        self.assertEqual(nodes.ask(2, ("MGET", *names), *commands(
+            "LRANGE rq:jobs 0 -1; RENAME {rq:t}a rq:a; MGET rq:a {rq:t}b other; PEXPIRETIME rq:; CLUSTER MOVEKEYS COUNT")),
+            [names, jobs, "OK", ["1", "2", "3"], 4102444800000, 1])
+        self.await_info(nodes, "db0:keys=705,expires=1,avg_ttl=0", 1)
+
     def test_a_named_request_does_not_act_again_at_the_new_object(self):
         nodes = self.cluster("", count=1)
         for client, settings in enumerate((DECLARED, ""), start=1):

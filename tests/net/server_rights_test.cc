@@ -62,7 +62,7 @@ TEST_F(RightsTest, EveryServerCommandIsGrantedExplicitlyOrNeedsAnAdministrator) 
       "cluster dump", "cluster prepare",  "cluster recover", "cluster restore", "cluster stepback",
       "config get",   "config resetstat", "config set",      "debug log",       "flushall",
       "flushdb",      "function flush",   "monitor",         "script flush",    "script kill",
-      "slowlog get",  "slowlog len",      "slowlog reset"};
+      "slowlog get",  "slowlog len",      "slowlog reset",   "cluster movekeys"};
   EXPECT_EQ(refused, expected);
 }
 

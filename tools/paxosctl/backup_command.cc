@@ -56,6 +56,9 @@ class BackupJob {
       : system_(system), file_(file), store_(system, options), dumps_(system, ForDumps(options)) {}
 
   absl::Status Run() {
+    // A node of version 1.0.0 answers with an error, which counts as no move.
+    const StoreClient::Words count_moves = {"CLUSTER", "MOVEKEYS", "COUNT"};
+    ASSIGN_OR_RETURN(const Reply moves_before, store_.Do(count_moves));
     std::string cursor = "0";
     do {
       ASSIGN_OR_RETURN(Reply page, store_.Do({"CLUSTER", "BACKUP", cursor}));
@@ -71,6 +74,9 @@ class BackupJob {
       }
     } while (cursor != "0" && !PLANTED_BUG(kBackupReadsOnePage));
     DECISION(kWholeNode, "ends the backup with {} objects, at cursor {}", objects_, cursor);
+    ASSIGN_OR_RETURN(const Reply moves_after, store_.Do(count_moves));
+    if (moves_after.integer != moves_before.integer)
+      return absl::AbortedError("`paxosctl move-keys` has moved keys meanwhile; repeat the backup");
     progress_.Clear();
     return absl::OkStatus();
   }

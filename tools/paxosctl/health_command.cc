@@ -96,7 +96,7 @@ void PrintPendingDeclarations(System& system, const std::vector<NodeHealth>& nod
     } else if (node.info->Text("single_objects_state") == "refused") {
       Print(system,
             "The single_objects of node %u are refused. Its log names the key that they would "
-            "hide.\n",
+            "hide; see `paxosctl move-keys --help`.\n",
             node.id);
     }
   }

@@ -79,6 +79,7 @@ int RunPaxosctl(System& base, const std::vector<std::string>& arguments) {
   AddVerifyBackup(system, line);
   AddRestore(system, line);
   AddExport(system, line);
+  AddMoveKeys(system, line);
   AddRecover(system, line);
   AddRecoverKeys(system, line);
   line.Footer(kTeach);  // Set last, so that the commands do not inherit the footer.

@@ -130,6 +130,10 @@ bool Evaluator::Run(Object& object, Op& op, std::vector<model::Reply>& replies, 
     op.key_counts.expired = keys_before - model::CountKeys(object.decoded.state).count;
     return removed;
   }
+  // The commands are skipped here, and ObjectGate::Review then turns the result into a failure.
+  if (const ObjectGate* const gate = core_->seam.gate;
+      gate != nullptr && gate->MustRecheck(op.request) && gate->Refusal(op.request) != nullptr)
+    return false;
   for (const SeenKey& seen : op.request.unchanged) {
     // The watched keys are compared without a limit, because slices only run the commands.
     const bool is_as_seen = MUTATE(kLongReadSkipsWatch, IsAsSeen(object, seen),

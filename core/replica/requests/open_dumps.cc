@@ -68,8 +68,8 @@ struct OpenDumps::Dump {
 };
 
 void OpenDumps::Serve(const Object& object, OpPtr op) {
-  CHECK_EQ(op->request.commands.size(), 1u);
-  const auto& args = op->request.commands[0].args;
+  CHECK(model::IsDumpPage(op->request.commands.back()));
+  const auto& args = op->request.commands.back().args;
   const std::string& backup = args[1];
   const auto checksum = static_cast<uint64_t>(model::ParseInt64(args[2]).value_or(0));
   const auto found = std::ranges::find(dumps_, backup, &Dump::backup);
@@ -135,8 +135,11 @@ void OpenDumps::OnUnreadable(const DumpPtr& dump) {
 }
 
 void OpenDumps::AnswerAll(const DumpPtr& dump) {
-  for (OpPtr& op : std::exchange(dump->waiting, {}))
-    queue_->Finish(std::move(op), Result{Outcome::kOk, {*dump->page}, dump->version, {}});
+  for (OpPtr& op : std::exchange(dump->waiting, {})) {
+    std::vector<model::Reply> replies(op->request.commands.size(), model::Reply::Ok());
+    replies.back() = *dump->page;
+    queue_->Finish(std::move(op), Result{Outcome::kOk, std::move(replies), dump->version, {}});
+  }
   dump->idle_timer = core_->seam.executor->After(kDumpIdleMax.value(),
                                                  core_->Guarded([this, weak = std::weak_ptr(dump)] {
                                                    if (CROSSES(kDumpIdle, !weak.expired()))

@@ -164,7 +164,10 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
   };
   const Group* const group = members_->groups.Of(request.object);
   if (group == nullptr) return refuse(kGivenAway);
+  bool may_use_row = core_->row_path != nullptr;
   if (const ObjectGate* const gate = core_->seam.gate) {
+    // Only the general path asks the gate again when it evaluates a request.
+    if (gate->MustRecheck(request)) may_use_row = false;
     if (const char* const why = gate->Refusal(request)) return refuse(why);
     if (std::optional<Result> expired = gate->Expiration(request)) {
       return core_->seam.executor->Post(
@@ -188,7 +191,7 @@ void Requests::Queue(Request&& request, ResultFn&& done) {
   if (request.id.token != 0 && core_->seam.store->data_format() < kDataFormatOfTokens) {
     return refuse("tokens need data format 13; upgrade and connect all nodes");
   }
-  if (core_->row_path != nullptr && core_->row_path->Admit(*group, request, done)) return;
+  if (may_use_row && core_->row_path->Admit(*group, request, done)) return;
   Turn turn(core_);
   Object* object = objects_->Get(request.object);
   if (object == nullptr) return refuse("this shard has stopped");

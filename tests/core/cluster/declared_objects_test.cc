@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/cluster/object_gate.h"
+#include "core/model/move_marker.h"
 #include "net/transport/declaration_use.h"
 
 namespace paxosstore {
@@ -102,6 +103,27 @@ TEST_F(ObjectGateTest, AnAbandonedObjectIsListedAsEmpty) {
   Result result{Outcome::kOk, {model::Reply::Array({model::Reply::Bulk("rq:a")})}, {}, {}};
   gate_.Review(list, result);
   EXPECT_TRUE(result.replies.at(0).items.empty());
+}
+
+TEST_F(ObjectGateTest, OnlyTheCurrentPhaseOfAKeyMoveReachesItsObjects) {
+  use_.Learn(DeclarationUse::kBegun);
+  record_.next = QueueAndDatabase();
+  record_.move = KeyMove{7, NodeId(1), QueueAndDatabase()};
+  EXPECT_EQ(DecodeDeclarationRecord(Encode(record_)), record_);
+  gate_.Follow(record_, 0);
+  Request copy = WriteTo("{prefix}rq:");
+  copy.commands.insert(copy.commands.begin(), model::MoveMarker(copy.object, 7));
+  EXPECT_EQ(gate_.Refusal(copy), nullptr);
+  EXPECT_TRUE(gate_.MustRecheck(copy));
+  EXPECT_FALSE(gate_.MustRecheck(WriteTo("{prefix}rq:")));
+  EXPECT_NE(gate_.Refusal({"rq:a", {model::ClearObject("rq:a")}, {}}), nullptr);
+  EXPECT_TRUE(Admits("other"));
+  record_.agreed = *record_.next;
+  record_.next.reset();
+  record_.move->id = 8;
+  gate_.Follow(record_, 0);
+  EXPECT_NE(gate_.Refusal(copy), nullptr);
+  EXPECT_TRUE(Admits("{prefix}rq:"));
 }
 
 TEST_F(ObjectGateTest, ANewMemberTrustsOnlyAReadThatBeganAfterItJoined) {

@@ -38,7 +38,7 @@ constexpr char kPublishing[] = "publish spublish";
 constexpr char kAdminChanges[] =
     "flushall flushdb monitor debug|log function|flush config|set config|resetstat slowlog|reset "
     "client|kill client|unblock script|flush script|kill cluster|change cluster|prepare "
-    "cluster|recover cluster|stepback";
+    "cluster|recover cluster|stepback cluster|movekeys";
 constexpr char kAdminReads[] =
     "config|get slowlog|get slowlog|len client|no-evict cluster|backup cluster|dump "
     "cluster|restore";

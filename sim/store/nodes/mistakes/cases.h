@@ -28,6 +28,14 @@ bool ReuseAddress(Mistake& mistake);
 // --- wrong_declarations.cc: files declare objects that the cluster must not adopt. ---
 
 bool UseWrongDeclarations(Mistake& mistake);
+// Returns whether no file has declarations, and all nodes could adopt some.
+bool MayDeclare(NodeCluster& cluster);
+// Puts `declarations` into the file of `node`, and restarts the node.
+void EditDeclarations(Mistake& mistake, NodeId node, const std::string& declarations);
+
+// --- late_declaration.cc: a prefix is declared after its keys exist, and they are moved. ---
+
+bool DeclareLate(Mistake& mistake);
 
 // --- lost_data.cc: the node forgets data, and has to recover it from the others. ---
 

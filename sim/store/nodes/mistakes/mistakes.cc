@@ -32,6 +32,7 @@ constexpr MistakeCase kMistakeCases[] = {
     {"reused address", ReuseAddress},
     {"wrong secret", UseWrongSecret},
     {"wrong declarations", UseWrongDeclarations},
+    {"late declaration", DeclareLate},
     {kInterruptedFounding, InterruptFounding},
 };
 constexpr MistakeCase kWipedDiskCase = {"wiped disk", LoseDataDirectory};

@@ -30,7 +30,7 @@ class Redeclaration {
         declarations == kDeclared && mistake_.desk().Draw("mistyped declaration").Below(2) == 1;
     const NodeId mistyped = has_typo ? mistake_.others().front() : NodeId();
     for (const NodeId node : cluster_.nodes()) {
-      EditFile(node, node == mistyped ? kMistyped : declarations);
+      EditDeclarations(mistake_, node, node == mistyped ? kMistyped : declarations);
       ReadKeysAt(node);
     }
     mistake_.ExpectLog(mistake_.victim(), "is refused: the key \"op:one:");
@@ -73,17 +73,6 @@ class Redeclaration {
   bool DoAtAnyNode(const CommandWords& command) {
     return std::ranges::any_of(AnsweringNodes(cluster_),
                                [&](NodeId node) { return AreAnswers(Send(node, {command}), 1); });
-  }
-
-  void EditFile(NodeId node, const std::string& declarations) {
-    Computer& computer = cluster_.computer(node);
-    const std::string old = computer.ReadTree(kConfigDirectory)[kConfigFile];
-    if (old.empty()) return;
-    const std::string text = WithConfigField(old, "single_objects", declarations);
-    if (!computer.busy() && !cluster_.status().IsSettledMember(node))
-      return computer.WriteTree(kConfigDirectory, {{kConfigFile, text}});
-    mistake_.Reboot(node, [&](MachineFiles& files) { files.config = text; });
-    mistake_.desk().WaitUntil([&] { return computer.serves(); }, Milliseconds(300));
   }
 
   std::map<std::string, std::string> InfoOf(NodeId node) {
@@ -226,13 +215,28 @@ class Redeclaration {
 
 }  // namespace
 
-bool UseWrongDeclarations(Mistake& mistake) {
-  NodeCluster& cluster = mistake.cluster();
+void EditDeclarations(Mistake& mistake, NodeId node, const std::string& declarations) {
+  Computer& computer = mistake.cluster().computer(node);
+  const std::string old = computer.ReadTree(kConfigDirectory)[kConfigFile];
+  if (old.empty()) return;
+  const std::string text = WithConfigField(old, "single_objects", declarations);
+  if (!computer.busy() && !mistake.cluster().status().IsSettledMember(node))
+    return computer.WriteTree(kConfigDirectory, {{kConfigFile, text}});
+  mistake.Reboot(node, [&](MachineFiles& files) { files.config = text; });
+  mistake.desk().WaitUntil([&] { return computer.serves(); }, Milliseconds(300));
+}
+
+bool MayDeclare(NodeCluster& cluster) {
   for (const NodeId node : cluster.nodes()) {
     const std::string config = cluster.computer(node).ReadTree(kConfigDirectory)[kConfigFile];
     if (PlaysOldVersion(cluster, node) || config.find("single_objects") != config.npos)
       return false;
   }
+  return true;
+}
+
+bool UseWrongDeclarations(Mistake& mistake) {
+  if (!MayDeclare(mistake.cluster())) return false;
   Redeclaration steps(mistake);
   steps.ChangeTo(kDeclared);
   steps.UseOutdatedFile();

@@ -143,11 +143,11 @@ void KeyBatch::Complete(OperatorDesk& desk, const std::string& goal, std::option
   });
 }
 
-KeyBatch KeyBatch::Write(OperatorDesk& desk, uint32_t count) {
+KeyBatch KeyBatch::Write(OperatorDesk& desk, uint32_t count, const std::string& prefix) {
   KeyBatch batch;
   // The number of the event is unique, since each fiber resumes in an event of its own.
   desk.Sleep(Microseconds(1));
-  batch.prefix_ = "op:" + std::to_string(desk.cluster().moment().event) + ":";
+  batch.prefix_ = prefix + std::to_string(desk.cluster().moment().event) + ":";
   std::vector<uint32_t> pending(count);
   std::iota(pending.begin(), pending.end(), 0);
   const auto accept = [&batch](uint32_t key, const Replies& replies) {

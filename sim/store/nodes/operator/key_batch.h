@@ -17,8 +17,8 @@ namespace paxosstore::sim {
 class KeyBatch {
  public:
   // Writes `count` new keys, and tries each node at most once. The batch holds the acknowledged
-  // ones.
-  static KeyBatch Write(OperatorDesk& desk, uint32_t count = 14);
+  // ones. Their names begin with `prefix`.
+  static KeyBatch Write(OperatorDesk& desk, uint32_t count = 14, const std::string& prefix = "op:");
   // Returns true if all writes were acknowledged.
   bool complete() const { return complete_; }
   // Returns the beginning of the names of all keys that Write has tried.
