@@ -29,6 +29,7 @@ void AddBackup(System& system, const CliCommand& paxosctl);
 void AddRestore(System& system, const CliCommand& paxosctl);
 void AddExport(System& system, const CliCommand& paxosctl);
 void AddHealth(System& system, const CliCommand& paxosctl);
+void AddImport(System& system, const CliCommand& paxosctl);
 void AddMoveKeys(System& system, const CliCommand& paxosctl);
 void AddRecover(System& system, const CliCommand& paxosctl);
 void AddRecoverKeys(System& system, const CliCommand& paxosctl);

@@ -20,6 +20,7 @@ PATH is the data_dir of a node, the directory of one of its shards (data_dir/sha
   paxosctl cluster --help                                  add, remove or replace a node
   paxosctl backup 10.0.0.1:7001 monday.backup              all keys of a running cluster, into a file
   paxosctl restore 10.0.0.1:7001 monday.backup             and back
+  paxosctl import redis://10.0.0.5 10.0.0.1:7001           all keys of a running Redis, into the cluster
   paxosctl export /mnt/node-1 /mnt/node-2 > keys.resp      the keys of stopped nodes, for redis-cli --pipe
   paxosctl recover --help                                  when too many disks are lost
   paxosctl recover-keys node-1.textproto                   when too many copies of some keys are lost
@@ -78,6 +79,7 @@ int RunPaxosctl(System& base, const std::vector<std::string>& arguments) {
   AddBackup(system, line);
   AddVerifyBackup(system, line);
   AddRestore(system, line);
+  AddImport(system, line);
   AddExport(system, line);
   AddMoveKeys(system, line);
   AddRecover(system, line);
