@@ -17,6 +17,8 @@
 
 namespace paxosstore::model {
 
+class Keyspace;
+
 // The data format that the cluster must use before the DumpObject command may be sent. A node of an
 // older version closes the connection if that command is forwarded to it.
 inline constexpr uint32_t kDataFormatOfObjectDumps = 13;
