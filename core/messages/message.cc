@@ -89,6 +89,17 @@ std::string Show(const VersionDigestReply& m) {
   return "versions! " + std::to_string(m.differ) + " differ";
 }
 
+std::string Show(const RangeQuery& m) {
+  return "ranges? " + std::to_string(m.ranges.size()) + " ranges, " +
+         std::to_string(m.versions.size()) + " versions" + (m.confirms ? ", to confirm" : "");
+}
+
+std::string Show(const RangeReply& m) {
+  return "ranges! " + std::to_string(m.differing.size()) + " differ, " +
+         std::to_string(m.entries.size()) + " entries, " + std::to_string(m.unsettled.size()) +
+         " unsettled, before place " + std::to_string(m.end);
+}
+
 std::string Show(const ListQuery& m) {
   return m.from_place.has_value() ? "list? from place " + std::to_string(*m.from_place)
                                   : "list? after " + m.after;

@@ -11,6 +11,7 @@
 #include "core/base/ids.h"
 #include "core/elements/storage_engine.h"
 #include "core/messages/bundle.h"
+#include "core/messages/range_messages.h"
 #include "core/messages/request.h"
 #include "core/paxos/paxos_message.h"
 #include "core/paxoslog/configuration.h"
@@ -65,17 +66,14 @@ inline ReadReply Unchanged(const ReadQuery& query) {
   return {query.object, query.round, query.chosen, {}, false, std::nullopt};
 }
 
-// An anti-entropy message that lists the newest chosen entry of each of the sender's objects whose
-// name is in (after, upto], in ascending order. An empty `upto` means no upper bound.
+// An anti-entropy message that lists the newest chosen entries of the sender's objects whose
+// names are in (after, upto], in ascending order. An empty `upto` means no upper bound.
 struct VersionDigest {
   // The id of this message, which the VersionDigestReply echoes.
   uint64_t round = 0;
   std::string after;
   std::string upto;
-  struct Item {
-    std::string object;
-    EntryId chosen;
-  };
+  using Item = ObjectVersion;
   std::vector<Item> items;
   // Identifies the value that the sender has for a chosen entry.
   struct Checksum {
@@ -87,6 +85,13 @@ struct VersionDigest {
   // The checksums of some objects, which need not be in the range
   // (core/replica/repair/value_comparer.h).
   std::vector<Checksum> checksums = {};
+  // Says which objects `items` lists. Only kAll is sent before kDataFormatOfRangeCopies.
+  enum class Kind : uint8_t {
+    kAll = 0,         // all objects in the range
+    kVotes = 1,       // those objects in the range that have an undecided vote
+    kExceptions = 2,  // objects that a range copy could not bring up to date; there is no range
+  };
+  Kind kind = Kind::kAll;
 };
 
 // The answer to a VersionDigest. `differ` is the number of listed objects whose versions differ. If
@@ -97,6 +102,8 @@ struct VersionDigestReply {
   // The name of the last object compared, if the replier stopped before the end of the digest's
   // range. Empty if it compared the whole range.
   std::string upto;
+  // The items of the digest whose votes are for a value that the replier knows to be chosen.
+  std::vector<ObjectVersion> chosen_votes = {};
 };
 
 // Asks a replica for one page of the names of its objects, starting after the name `after`.
@@ -379,7 +386,7 @@ struct Message final : Payload {
   std::variant<PaxosMessage, ReadQuery, ReadReply, VersionDigest, ListQuery, ListReply,
                ElementsQuery, ElementsReply, RejoinQuery, RejoinReply, CompareQuery, CompareReply,
                Heartbeat, VersionDigestReply, ForwardQuery, ForwardReply, MembersNotice, ReadBundle,
-               UnchangedBundle, RowMessage, WaiterNotice>
+               UnchangedBundle, RowMessage, WaiterNotice, RangeQuery, RangeReply>
       body;
   // The objects to which this message does not apply. Used only in a message about a slot's default
   // object, whose state stands for all objects of the slot without a stored record; it lists those

@@ -20,6 +20,7 @@
 #include "core/replica/objects/object_names.h"
 #include "core/replica/objects/objects.h"
 #include "core/replica/objects/read_answers.h"
+#include "core/replica/ranges/range_copies.h"
 #include "core/replica/repair/anti_entropy.h"
 #include "core/replica/repair/collector.h"
 #include "core/replica/repair/damaged_files.h"
@@ -63,6 +64,7 @@ class Shard::Impl final : private ShardEvents {
   ReadAnswers answers;
   RowRequests rows;
   Recovery recovery;
+  RangeCopies ranges;
   Reconfiguration reconfiguration;
 
  private:
@@ -107,6 +109,7 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       answers(&core, &members, &objects),
       rows(&core, &members, &objects, &requests, &answers),
       recovery(&core, &members.generations, &objects),
+      ranges(&core, &members, &objects, &elements, [this] { return recovery.IsForced(); }),
       reconfiguration(&core, &members, &objects, &requests,
                       {[this] { OnMembers(); },
                        [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
@@ -116,8 +119,8 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       rejoining_(&core, &members, &objects, &heartbeats_, [this] { inventory_.Continue(); }),
       inventory_(&core, &members, &objects, &recovery),
       damaged_(&core, &members, &objects),
-      anti_entropy_(&core, &members, &objects, &elements, &recovery, &inventory_, &damaged_),
-
+      anti_entropy_(&core, &members, &objects, &elements, &recovery, &ranges, &inventory_,
+                    &damaged_),
       collector_(&core, &members, &objects, &elements.applier) {
   objects.SetListeners({&elements, &requests, &collector_, &reconfiguration});
   core.seam.network->SetHandler([this, alive = core.alive](NodeId from, const Frame& frame) {
@@ -148,6 +151,7 @@ void Shard::Impl::OnMembers() {
   if (!std::exchange(takes_part_, true)) return TakePart();
   rejoining_.Regroup();
   inventory_.Regroup();
+  anti_entropy_.Regroup();
   elements.comparer.Regroup();
   objects.Regroup();
   elements.copier.Regroup();
@@ -260,7 +264,7 @@ ShardStats Shard::Impl::stats() const {
   stats.lacking_elements = elements.copies.FirstNames();
   stats.shards_restoring =
       !members.generations->knows_all || counts.recovering > 0 || elements.IsRestoring() ? 1 : 0;
-  stats.objects_behind += elements.CountLacking();
+  stats.objects_behind += elements.CountLacking() + ranges.writer.unflushed();
   stats.awaited = rejoining_.Awaited();
   const bool complete = members.generations->knows_all && anti_entropy_.found_little() &&
                         reconfiguration.has_taken_over();
@@ -282,6 +286,7 @@ void Shard::Impl::CheckInvariants() {
   elements.CheckInvariants();
   requests.CheckInvariants();
   recovery.CheckInvariants();
+  ranges.CheckInvariants();
   reconfiguration.CheckInvariants();
   heartbeats_.CheckInvariants();
   rejoining_.CheckInvariants();
@@ -460,8 +465,11 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     void operator()(const UnchangedBundle& m) const { shard->Receive(from, m); }
     void operator()(const VersionDigest& m) const { shard->anti_entropy_.Receive(from, m); }
     void operator()(const VersionDigestReply& m) const { shard->anti_entropy_.Receive(m); }
+    void operator()(const RangeQuery& m) const { shard->ranges.donor.Receive(from, m); }
+    void operator()(const RangeReply& m) const { shard->ranges.Receive(from, m); }
     void operator()(const ListQuery& m) const { shard->inventory_.Receive(from, m); }
     void operator()(const ListReply& m) const {
+      if (shard->ranges.Receive(from, m)) return;
       if (!shard->inventory_.Receive(m)) shard->requests.listing.Receive(from, m);
     }
     void operator()(const ElementsQuery& m) const { shard->elements.donor.Receive(from, m); }

@@ -24,6 +24,14 @@ Ballot From(const wire::Ballot& in) {
   return MUTATE(kBallotFieldsSwapped, ballot, swapped);
 }
 
+std::vector<ObjectVersion> From(const google::protobuf::RepeatedPtrField<wire::ObjectVersion>& in) {
+  std::vector<ObjectVersion> versions;
+  versions.reserve(static_cast<size_t>(in.size()));
+  for (const wire::ObjectVersion& version : in)
+    versions.push_back({version.object(), EntryId(version.chosen()), version.vote()});
+  return versions;
+}
+
 absl::Status Read(const wire::SentState& in, SentState& out) {
   out.promised = From(in.promised());
   out.accepted = From(in.accepted());
@@ -97,17 +105,50 @@ absl::Status Read(const wire::VersionDigest& in, VersionDigest& out) {
   out.round = in.round();
   out.after = in.after();
   out.upto = in.upto();
-  out.items.reserve(static_cast<size_t>(in.items_size()));
-  for (const wire::VersionDigest::Item& item : in.items()) {
-    out.items.push_back({item.object(), EntryId(item.chosen())});
-  }
+  if (in.kind() > static_cast<uint32_t>(VersionDigest::Kind::kExceptions))
+    return Malformed("unknown kind of digest");
+  out.kind = static_cast<VersionDigest::Kind>(in.kind());
+  out.items = From(in.items());
   for (const wire::VersionDigest::Checksum& checksum : in.checksums())
     out.checksums.push_back({checksum.object(), EntryId(checksum.entry()), checksum.value()});
   return absl::OkStatus();
 }
 
 absl::Status Read(const wire::VersionDigestReply& in, VersionDigestReply& out) {
-  out = {in.round(), in.differ(), in.upto()};
+  out = {in.round(), in.differ(), in.upto(), From(in.chosen_votes())};
+  return absl::OkStatus();
+}
+
+absl::Status Read(const wire::RangeQuery& in, RangeQuery& out) {
+  out = {in.round(), {}, From(in.versions()), in.limit(), in.confirms()};
+  uint32_t end = 0;
+  for (const wire::RangeQuery::Range& range : in.ranges()) {
+    if (range.begin() < end || range.end() <= range.begin() || range.end() > kObjectPlaces)
+      return Malformed("ranges out of order");
+    end = range.end();
+    out.ranges.push_back({{range.begin(), end}, std::nullopt});
+    if (range.has_fingerprint()) out.ranges.back().fingerprint = range.fingerprint();
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Read(const wire::RangeReply& in, RangeReply& out) {
+  out.round = in.round();
+  out.end = in.end();
+  out.differing.assign(in.differing().begin(), in.differing().end());
+  if (std::ranges::adjacent_find(out.differing, std::greater_equal()) != out.differing.end())
+    return Malformed("ranges out of order");
+  for (Decoder entries(in.entries()); !entries.Finished();) {
+    RangeReply::Entry& entry = out.entries.emplace_back();
+    entry.object = entries.Bytes();
+    entry.entry = EntryId(entries.Varint());
+    entry.value = entries.Bytes();
+    entry.elements = entries.Bytes();
+    if (!entries.ok()) return Malformed("truncated entry in a page");
+  }
+  out.unsettled.assign(in.unsettled().begin(), in.unsettled().end());
+  out.knows_all = in.knows_all();
+  out.forced = in.forced();
   return absl::OkStatus();
 }
 
@@ -279,7 +320,7 @@ int BodiesOf(const wire::Message& in) {
          int{in.has_heartbeat()} + int{in.has_version_digest_reply()} +
          int{in.has_forward_query()} + int{in.has_forward_reply()} + int{in.has_members_notice()} +
          int{in.has_read_bundle()} + int{in.has_unchanged_bundle()} + int{in.has_rows()} +
-         int{in.has_waiter_notice()};
+         int{in.has_waiter_notice()} + int{in.has_range_query()} + int{in.has_range_reply()};
 }
 
 absl::Status ReadBody(const wire::Message& in, Message& out) {
@@ -302,6 +343,8 @@ absl::Status ReadBody(const wire::Message& in, Message& out) {
   if (in.has_forward_reply()) return ReadAs<ForwardReply>(in.forward_reply(), out);
   if (in.has_members_notice()) return ReadAs<MembersNotice>(in.members_notice(), out);
   if (in.has_waiter_notice()) return ReadAs<WaiterNotice>(in.waiter_notice(), out);
+  if (in.has_range_query()) return ReadAs<RangeQuery>(in.range_query(), out);
+  if (in.has_range_reply()) return ReadAs<RangeReply>(in.range_reply(), out);
   if (in.has_heartbeat()) return ReadAs<Heartbeat>(in.heartbeat(), out);
   return ReadAs<VersionDigestReply>(in.version_digest_reply(), out);
 }

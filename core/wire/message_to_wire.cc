@@ -12,6 +12,16 @@ namespace paxosstore {
 
 namespace {
 
+void AddVersions(const std::vector<ObjectVersion>& in,
+                 google::protobuf::RepeatedPtrField<wire::ObjectVersion>& out) {
+  for (const ObjectVersion& version : in) {
+    wire::ObjectVersion& added = *out.Add();
+    added.set_object(version.object);
+    added.set_chosen(version.chosen.value());
+    added.set_vote(version.vote);
+  }
+}
+
 // Callers omit a default ballot: an absent ballot means "none".
 void Set(Ballot ballot, wire::Ballot* out) {
   out->set_round(MUTATE(kBallotFieldsSwapped, ballot.round, ballot.replica.value()));
@@ -100,11 +110,8 @@ struct BodyToWire {
     to.set_round(in.round);
     to.set_after(in.after);
     to.set_upto(in.upto);
-    for (const VersionDigest::Item& item : in.items) {
-      wire::VersionDigest::Item& added = *to.add_items();
-      added.set_object(item.object);
-      added.set_chosen(item.chosen.value());
-    }
+    to.set_kind(static_cast<uint32_t>(in.kind));
+    AddVersions(in.items, *to.mutable_items());
     for (const VersionDigest::Checksum& checksum : in.checksums) {
       wire::VersionDigest::Checksum& added = *to.add_checksums();
       added.set_object(checksum.object);
@@ -116,6 +123,36 @@ struct BodyToWire {
     out.mutable_version_digest_reply()->set_round(in.round);
     out.mutable_version_digest_reply()->set_differ(in.differ);
     out.mutable_version_digest_reply()->set_upto(in.upto);
+    AddVersions(in.chosen_votes, *out.mutable_version_digest_reply()->mutable_chosen_votes());
+  }
+  void operator()(const RangeQuery& in) const {
+    wire::RangeQuery& to = *out.mutable_range_query();
+    to.set_round(in.round);
+    for (const RangeQuery::Range& range : in.ranges) {
+      wire::RangeQuery::Range& added = *to.add_ranges();
+      added.set_begin(range.places.begin);
+      added.set_end(range.places.end);
+      if (range.fingerprint.has_value()) added.set_fingerprint(*range.fingerprint);
+    }
+    AddVersions(in.versions, *to.mutable_versions());
+    to.set_limit(in.limit);
+    to.set_confirms(in.confirms);
+  }
+  void operator()(const RangeReply& in) const {
+    wire::RangeReply& to = *out.mutable_range_reply();
+    to.set_round(in.round);
+    to.set_end(in.end);
+    for (const uint32_t index : in.differing) to.add_differing(index);
+    std::string& entries = *to.mutable_entries();
+    for (const RangeReply::Entry& entry : in.entries) {
+      PutBytes(entries, entry.object);
+      PutVarint(entries, entry.entry.value());
+      PutBytes(entries, entry.value);
+      PutBytes(entries, entry.elements);
+    }
+    for (const std::string& object : in.unsettled) to.add_unsettled(object);
+    to.set_knows_all(in.knows_all);
+    to.set_forced(in.forced);
   }
   void operator()(const ListQuery& in) const {
     out.mutable_list_query()->set_round(in.round);

@@ -21,6 +21,7 @@ constexpr uint64_t kBytesOfAnyElement = 64;
 // answered with values or with queries for values.
 bool LeadsToWrites(const Message& message) {
   if (const auto* reply = std::get_if<ReadReply>(&message.body)) return reply->newer.has_value();
+  if (const auto* page = std::get_if<RangeReply>(&message.body)) return !page->entries.empty();
   return std::holds_alternative<PaxosMessage>(message.body) ||
          std::holds_alternative<ElementsReply>(message.body) ||
          std::holds_alternative<VersionDigest>(message.body);

@@ -61,6 +61,8 @@ class RequestScheduler {
   virtual void RescheduleAll() = 0;
   // Wakes the requests that wait for a change of the object, whose newest entry is now `version`.
   virtual void WakeWaiters(std::string_view object, EntryId version) = 0;
+  // Returns true if a request waits for a change of the object.
+  virtual bool HasWaiters(std::string_view /*object*/) const { return false; }
 
  protected:
   ~RequestScheduler() = default;

@@ -116,7 +116,7 @@ void ObjectElements::FindMissing(std::string after) {
     after = s.object;
     // Any other kind of entry holds all elements itself.
     if (s.elements != Value::Elements::kChanged) return;
-    if (core_->seam.engine->Applied(after) != EntryId() || members_->groups.Of(after) == nullptr)
+    if (core_->seam.engine->Applied(after) >= s.chosen || members_->groups.Of(after) == nullptr)
       return;
     const Object* held = objects_->Peek(after);
     if (held == nullptr || !held->IsCopying()) copies.Enqueue(after);

@@ -40,8 +40,8 @@ class ObjectElements final : public ObjectListener {
   // Returns the number of objects whose data in the storage engine is known to be behind, and has
   // to be copied from other replicas. A copy counts until it is durable.
   uint64_t CountLacking() const;
-  // Queues a copy of each object after `after` whose elements are missing altogether. Call it at
-  // the start, because a restart may have interrupted the refill of a disk.
+  // Queues a copy of each object after `after` whose elements are behind its log. Call it at
+  // the start, because a restart may have interrupted or undone a copy.
   void FindMissing(std::string after = {});
   // Returns whether the elements of some object may be missing altogether. Elements that are merely
   // out of date do not count.

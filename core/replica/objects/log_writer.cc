@@ -30,7 +30,6 @@ void ObserveWrite(ShardObserver& observer, std::string_view object, const Object
 
 }  // namespace
 
-// Raises the data format if needed: a peer's value may be newer than anything on this disk.
 bool LogWriter::ClaimFormatOf(const EntryRecord& record) {
   EntryStore& store = *core_->seam.store;
   uint32_t format = record.value == nullptr ? 0 : model::DataFormatOf(record.value->payload);

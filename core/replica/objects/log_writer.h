@@ -39,10 +39,11 @@ class LogWriter {
   }
   // Returns the number of keys in `slots`, including changes that are known only in memory.
   uint64_t CountKeys(Slots slots) const;
-
- private:
+  // Raises the data format if `record` needs that: a peer's value may be newer than anything on
+  // this disk. Returns false if the shard has failed.
   bool ClaimFormatOf(const EntryRecord& record);
 
+ private:
   ShardCore* core_;
   Objects* objects_;
   // For each slot, how many more keys the chosen values in memory have than the store has counted.

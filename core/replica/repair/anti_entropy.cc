@@ -11,33 +11,10 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
-#include "core/cluster/members_object.h"
+#include "core/replica/ranges/object_versions.h"
 
 namespace paxosstore {
 namespace {
-
-// After each piece of work, anti-entropy pauses this many times as long, to leave time for clients.
-constexpr int64_t kRestPerPiece = 2;
-// The pause is capped, because a stall of the process looks like a long piece of work.
-constexpr Duration kRestMax = Milliseconds(100);
-// Anti-entropy speeds up once this many objects differ, because writes in progress cannot explain
-// that many.
-constexpr auto kMuch = THRESHOLD(kDifferingObjects, uint32_t{16});
-// Anti-entropy yields to client requests after it has read, or sent repairs for, this many objects.
-constexpr auto kReadAtOnce = THRESHOLD(kDigestObjects, size_t{32});
-constexpr auto kAnsweredAtOnce = THRESHOLD(kRepairsSent, size_t{16});
-// No value is sent while the peer's send queue exceeds this size, because votes would be delayed or
-// dropped.
-constexpr auto kQueueMax = THRESHOLD(kRepairQueueBytes, uint64_t{4} << 20);
-constexpr Duration kForQueue = Milliseconds(1);
-// A comparison scans at most this many objects, including those of other groups, for each object
-// that it may compare.
-constexpr auto kPassedOverMax = THRESHOLD(kForeignObjects, size_t{16});
-
-// Returns the number of objects in an accelerated step.
-size_t ObjectsOfHurriedStep(ShardCore& core) {
-  return size_t{core.options.anti_entropy_objects} * 2;
-}
 
 // Merges `found` into ShardStats::recovering, and removes the objects that have been recovered.
 void NameRecovering(ShardCore& core, const std::vector<std::string>& found) {
@@ -52,8 +29,20 @@ void NameRecovering(ShardCore& core, const std::vector<std::string>& found) {
 
 }  // namespace
 
+bool AntiEntropy::ComparesRanges() const {
+  return core_->seam.store->data_format() >= kDataFormatOfRangeCopies;
+}
+
+// The inventory and the state transfer fetch all objects themselves, at the rate that the operator
+// allows. A disk that is nearly full keeps its last space for votes and deletions.
+bool AntiEntropy::YieldsToOtherWork() const {
+  return (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) ||
+         members_->generations->taken_over < members_->configuration.id ||
+         !core_->seam.store->HasRoom();
+}
+
 void AntiEntropy::Start() {
-  if (members_->groups.alone()) return GoOn(core_->Now(), [this] { SettleAlone(); });
+  if (members_->groups.alone()) return core_->repair.Run([this] { SettleAlone(); });
   const Duration pause =
       BUGGIFY(kAntiEntropyAtOnce) ? Milliseconds(1) : core_->options.anti_entropy_every;
   core_->seam.executor->After(pause, core_->Guarded([this] {
@@ -65,6 +54,8 @@ void AntiEntropy::Start() {
           return core_->Now() - step_.begun < members_->health.ResendTimeout(*group);
         });
     if (is_due && !is_early && !core_->backlog.IsFull()) NextStep();
+    if (!core_->failed && ComparesRanges() && !core_->backlog.IsFull())
+      comparer_.OnInterval(YieldsToOtherWork());
     if (!core_->failed) scrubber_.Step();
     if (!core_->failed) values_.DropResolved();
     if (!core_->failed) elements_->comparer.CompareSome();
@@ -76,8 +67,7 @@ void AntiEntropy::Start() {
 // of a pending entry are not counted until it is settled, and the log keeps a chosen entry until
 // the engine has applied it.
 void AntiEntropy::SettleAlone() {
-  const Instant begun = core_->Now();
-  const Page page = ReadPage(cursor_, kReadAtOnce);
+  const Page page = ReadPage(cursor_, kDigestObjectsAtOnce, /*lists=*/false);
   SOMETIMES_IF(!page.behind.empty() || !page.pending.empty(), kSettledAlone);
   for (const std::string& name : page.behind) {
     Object* object = objects_->Get(name);
@@ -88,7 +78,7 @@ void AntiEntropy::SettleAlone() {
   }
   Settle();
   cursor_ = page.upto;
-  if (!page.last && !core_->failed) GoOn(begun, [this] { SettleAlone(); });
+  if (!page.last && !core_->failed) core_->repair.Run([this] { SettleAlone(); });
 }
 
 void AntiEntropy::NextStep() {
@@ -98,42 +88,34 @@ void AntiEntropy::NextStep() {
   if (!core_->failed && cursor_.empty()) BeginRound();
   if (core_->failed) return;
   const size_t usual =
-      step_.hurried ? ObjectsOfHurriedStep(*core_) : core_->options.anti_entropy_objects;
+      step_.hurried ? ObjectsOfHurriedStep(core_->options) : core_->options.anti_entropy_objects;
   VersionDigest digest;
   digest.round = step_.number = core_->NextRound();
   digest.after = digest.upto = cursor_;
+  if (ComparesRanges()) digest.kind = VersionDigest::Kind::kVotes;
   step_.reading = true;
   Read(std::move(digest), BUGGIFY(kAntiEntropyOneObject) ? 1 : usual);
 }
 
-template <typename F>
-void AntiEntropy::GoOn(Instant begun, F next) {
-  const Duration rest = (core_->Now() - begun) * kRestPerPiece;
-  core_->seam.executor->After(std::min(rest, kRestMax), core_->Guarded(std::move(next)));
-}
-
-// Reads `left` more objects, some at a time, and sends their versions to another replica.
+// Reads `left` more objects, some at a time, and then sends the digest.
 void AntiEntropy::Read(VersionDigest digest, size_t left) {
-  const Instant begun = core_->Now();
-  Page page = ReadPage(digest.upto, kReadAtOnce.Cap(left));
+  Page page = ReadPage(digest.upto, kDigestObjectsAtOnce.Cap(left),
+                       digest.kind == VersionDigest::Kind::kAll);
   RepairPage(page);
   if (core_->failed) return;
   left -= std::min(left, page.seen);
   round_.expected -= static_cast<int64_t>(page.seen);
   digest.upto = page.upto;
-  UseMemory(page.items);
   std::ranges::move(page.items, std::back_inserter(digest.items));
   if (page.last || left == 0) return SendDigest(std::move(digest), page.last);
-  GoOn(begun, [this, left, rest = std::move(digest)]() mutable { Read(std::move(rest), left); });
+  core_->repair.Run(
+      [this, left, rest = std::move(digest)]() mutable { Read(std::move(rest), left); });
 }
 
 void AntiEntropy::BeginRound() {
   const EntryStore::Counts counts = core_->seam.store->counts();
-  const bool few = round_.differing < kMuch + counts.objects / 1000;
-  core_->stats.objects_behind = few ? 0 : round_.differing;
-  DECISION_IF(round_.differing > 0, kWholeNode,
-              "ends a round of anti-entropy: {} of {} objects differed", round_.differing,
-              counts.objects);
+  const bool few = FewDiffer(round_.differing, counts.objects);
+  if (!ComparesRanges()) comparer_.Conclude(round_.differing, round_.has_gaps);
   round_ = {.differing = 0,
             .expected = static_cast<int64_t>(counts.objects),
             .found_little = few && (round_.found_little || !round_.has_gaps),
@@ -141,13 +123,13 @@ void AntiEntropy::BeginRound() {
   damaged_->Poll();
 }
 
-AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects) {
+AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects, bool lists) {
   Page page;
   core_->seam.store->Visit(after, objects, [&](const EntryStore::Summary& s) {
     ++page.seen;
     page.upto = s.object;
     if (members_->groups.Of(s.object) == nullptr) return;
-    page.items.push_back({std::string(s.object), s.chosen});
+    if (lists) page.items.push_back({std::string(s.object), KnownVersion(*objects_, s)});
     if (s.recovering) page.recovering.emplace_back(s.object);
     if (s.pending) page.pending.emplace_back(s.object);
     const EntryId applied = core_->seam.engine->Applied(s.object);
@@ -160,14 +142,6 @@ AntiEntropy::Page AntiEntropy::ReadPage(std::string_view after, size_t objects) 
   return page;
 }
 
-// Updates `items` with the versions of the objects in memory, because the store lags behind them
-// (see ObjectLog::needs_mark).
-void AntiEntropy::UseMemory(std::vector<VersionDigest::Item>& items) const {
-  for (VersionDigest::Item& item : items) {
-    item.chosen = objects_->rows.Version(item.object);
-  }
-}
-
 void AntiEntropy::SendDigest(VersionDigest digest, bool last) {
   step_.reading = false;
   damaged_->Check(/*all_seen=*/last);
@@ -175,6 +149,13 @@ void AntiEntropy::SendDigest(VersionDigest digest, bool last) {
   step_.begun = core_->Now();
   cursor_ = std::max(digest.after, digest.upto);
   if (last && !PLANTED_BUG(kAntiEntropyGoesRoundOnce)) cursor_ = std::string();
+  if (digest.kind == VersionDigest::Kind::kVotes) {
+    for (const std::string& name : step_.unsettled) {
+      if (const auto stored = core_->seam.store->SummaryOf(name))
+        digest.items.push_back(DescribeVersion(*objects_, *stored));
+    }
+    if (step_.hurried && digest.items.empty() && !last) return EndStep();
+  }
   digest.checksums = values_.TakeChecksums();
   digest.upto = cursor_;
   std::vector<NodeId> told;
@@ -243,6 +224,11 @@ bool AntiEntropy::MarkOrNote(const std::string& name) {
   }
   // A promise alone leaves nothing to mark or to settle, and its row may expect a bundled value.
   if (row.stored.accepted.IsNone()) return true;
+  // After a crash most votes only lack their marks, for which they need not be loaded.
+  if (!row.stored.has_elements && objects_->Peek(name) == nullptr) {
+    step_.unsettled.push_back(name);
+    return true;
+  }
   Object* object = objects_->Get(name);
   if (object == nullptr) return false;
   if (!object->Idle()) return true;
@@ -260,6 +246,8 @@ bool AntiEntropy::MarkOrNote(const std::string& name) {
 uint32_t AntiEntropy::Settle() {
   uint32_t begun = 0;
   for (const std::string& name : std::exchange(step_.unsettled, {})) {
+    const auto stored = core_->seam.store->SummaryOf(name);
+    if (!stored.has_value() || !stored->voted) continue;
     Object* object = objects_->Get(name);
     if (object == nullptr) break;
     if (!object->Idle() || !object->log().HoldsPendingValue() || IsLinked<SettleTag>(*object)) {
@@ -278,147 +266,23 @@ uint32_t AntiEntropy::Settle() {
 
 void AntiEntropy::Receive(NodeId from, const VersionDigest& digest) {
   values_.Receive(from, digest.checksums);
-  Page nothing_yet;
-  nothing_yet.upto = digest.after;
-  Compare(from, digest, std::move(nothing_yet));
-}
-
-// Reads this replica's versions in the range of the digest, in batches, and then answers.
-void AntiEntropy::Compare(NodeId from, VersionDigest digest, Page page) {
-  const Instant begun = core_->Now();
-  // The peer may lack any number of objects in this range.
-  const size_t limit = std::max(ObjectsOfHurriedStep(*core_), page.items.size() + 1);
-  const bool last = ReadShared(from, digest.upto, kReadAtOnce.Cap(limit - page.items.size()), page);
-  const bool enough =
-      page.items.size() >= limit || CROSSES(kForeignObjects, page.seen >= limit * kPassedOverMax);
-  if (!last && !enough) {
-    return GoOn(begun, [this, from, whole = std::move(digest), read = std::move(page)]() mutable {
-      Compare(from, std::move(whole), std::move(read));
-    });
-  }
-  std::vector<VersionDigest::Item>& ours = page.items;
-  UseMemory(ours);
-  Answers answers{from, {digest.round, 0, {}}, {}, begun};
-  VersionDigestReply& reply = answers.reply;
-  if (enough) reply.upto = page.upto;
-  const auto answer = [&](const std::string& name, EntryId its, EntryId own) {
-    if (its != own) {
-      DECISION(name, "finds in anti-entropy that node {} has entry {}, and itself {}", from, its,
-               own);
-      answers.left.push_back({name, its, own});
-    }
-  };
-  auto mine = ours.begin();
-  for (const VersionDigest::Item& item : digest.items) {
-    // This replica has not read its own objects beyond `reply.upto`.
-    if (!reply.upto.empty() && item.object > reply.upto) break;
-    for (; mine != ours.end() && mine->object < item.object; ++mine) {
-      answer(mine->object, EntryId(), mine->chosen);
-    }
-    const bool both = mine != ours.end() && mine->object == item.object;
-    answer(item.object, item.chosen, both ? mine->chosen : EntryId());
-    if (both) ++mine;
-  }
-  for (; mine != ours.end(); ++mine) answer(mine->object, EntryId(), mine->chosen);
-  Answer(std::move(answers));
-}
-
-void AntiEntropy::Answer(Answers answers) {
-  const Instant begun = core_->Now();
-  const auto is_backed_up = [&] {
-    return core_->seam.network->Underway(answers.to) > kQueueMax &&
-           !PLANTED_BUG(kAntiEntropyFloods);
-  };
-  for (size_t i = 0; i < kAnsweredAtOnce && !answers.left.empty() && !is_backed_up(); ++i) {
-    if (Answer(answers.to, answers.left.front())) ++answers.reply.differ;
-    answers.last = std::move(answers.left.front().object);
-    answers.left.pop_front();
-  }
-  if (core_->failed) return;
-  if (!answers.left.empty() && is_backed_up()) {
-    if (begun - answers.begun < core_->options.anti_entropy_every / 2) {
-      core_->seam.executor->After(
-          kForQueue,
-          core_->Guarded([this, rest = std::move(answers)]() mutable { Answer(std::move(rest)); }));
-      return;
-    }
-    // Reply now, because the peer would ignore a later reply. The remaining differences are left to
-    // the next step or the next round.
-    if (!answers.last.empty()) answers.reply.upto = answers.last;
-    answers.reply.differ += static_cast<uint32_t>(std::exchange(answers.left, {}).size());
-  }
-  if (answers.left.empty()) {
-    return members_->Send(answers.to, std::make_shared<const Message>(answers.reply));
-  }
-  GoOn(begun, [this, rest = std::move(answers)]() mutable { Answer(std::move(rest)); });
-}
-
-// Adds the next objects after `page.upto` to `page`. Returns true if there are no more up to
-// `upto`.
-bool AntiEntropy::ReadShared(NodeId other, std::string_view upto, size_t objects,
-                             Page& page) const {
-  const size_t before = page.seen;
-  core_->seam.store->Visit(std::string(page.upto), objects, [&](const EntryStore::Summary& s) {
-    if (!upto.empty() && s.object > upto) return;
-    ++page.seen;
-    page.upto = s.object;
-    if (members_->groups.Share(other, s.object))
-      page.items.push_back({std::string(s.object), s.chosen});
-  });
-  return page.seen - before < objects;
-}
-
-// Sends the peer what it needs to repair one object whose versions differ. Returns true if the
-// difference should make anti-entropy run faster. That is not so for an object that is being
-// written, because some replica always lags behind a write.
-bool AntiEntropy::Answer(NodeId to, const Difference& difference) {
-  if (PLANTED_BUG(kAntiEntropySilent)) return false;
-  Object* object = objects_->Get(difference.object);
-  if (object == nullptr) return false;
-  // The version in the store's summary may be too high if the record has turned out to be damaged.
-  const EntryId theirs = difference.theirs;
-  const bool inherits = object->IsInherited();
-  const EntryId ours =
-      inherits ? object->log().chosen() : std::min(difference.ours, object->log().chosen());
-  if (inherits && ours == theirs) return false;
-  // A comparison passes the queues of both replicas many times. If these are long, it is outdated
-  // for all objects that were written meanwhile.
-  const Duration queued = members_->health.QueueDelay(object->log().group());
-  if (queued > Duration() && core_->Now() - object->chosen_at() <
-                                 std::max(queued * 32, core_->options.request_timeout * 2))
-    return false;
-  const bool is_recent = core_->Now() - object->chosen_at() <= core_->options.anti_entropy_every;
-  // A replica that is briefly one entry behind most likely has the value, and lacks only the commit
-  // notice.
-  const ObjectLog& log = object->log();
-  const bool they_hold =
-      ours == theirs.Next() && is_recent && objects_->sender.IsLarge(log.chosen_value());
-  const bool we_hold = theirs == ours.Next() && (!object->Idle() || IsLinked<SettleTag>(*object)) &&
-                       objects_->sender.IsLarge(log.pending().actual().value);
-  if ((they_hold || we_hold) && !PLANTED_BUG(kAntiEntropyRepeatsLarge)) return false;
-  DECISION(object->name,
-           "{} node {} (its entry: {}, own: {}, written recently: {}, bytes queued: {})",
-           ours > theirs ? "sends its value to" : "asks for the value of", to, theirs, ours,
-           is_recent, core_->seam.network->Underway(to));
-  ++core_->stats.catch_ups;
-  if (ours > theirs) SOMETIMES(kAntiEntropyGave);
-  if (ours < theirs) SOMETIMES(kAntiEntropyAsked);
-  PaxosMessage answer = ours > theirs ? log.MakeNotice(/*with_value=*/true) : log.MakeStatus();
-  answer.object = object->name;
-  members_->Send(to, std::make_shared<const Message>(std::move(answer)));
-  // A peer that lists no version of a deleted object may have garbage-collected its tombstone. That
-  // difference cannot be repaired, so it must not speed anti-entropy up.
-  const bool may_be_removed = theirs == EntryId() && ours > theirs &&
-                              !IsInternalObject(object->name) && log.chosen_value()->live_keys == 0;
-  return !is_recent && !may_be_removed;
+  answers_.Receive(from, digest);
 }
 
 void AntiEntropy::Receive(const VersionDigestReply& reply) {
-  if (reply.round != step_.number) return;
+  const RepairShare::Meter meter(&core_->repair);
+  if (comparer_.Receive(reply) || reply.round != step_.number) return;
+  for (const ObjectVersion& vote : reply.chosen_votes) {
+    if (members_->groups.Of(vote.object) != nullptr) ranges_->writer.LearnVote(vote);
+    if (core_->failed) return;
+  }
   if (!reply.upto.empty() && (cursor_.empty() || reply.upto < cursor_)) cursor_ = reply.upto;
   round_.differing += reply.differ;
-  step_.differing += reply.differ;
-  if (step_.awaited > 0 && --step_.awaited > 0) return;
+  step_.differing += reply.differ + static_cast<uint32_t>(reply.chosen_votes.size());
+  if (step_.awaited == 0 || --step_.awaited == 0) EndStep();
+}
+
+void AntiEntropy::EndStep() {
   const uint32_t found = std::exchange(step_.differing, 0) + Settle();
   DECISION_IF(
       found > 0, kWholeNode,
@@ -426,29 +290,27 @@ void AntiEntropy::Receive(const VersionDigestReply& reply) {
       cursor_, found, inventory_->FetchesAll());
   // Do not overtake the inventory, which obeys the rate limit that the operator has set.
   if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
-  const bool much = !round_.found_little || found >= kMuch || (found > 0 && BUGGIFY(kHurryForOne));
+  // Missed entries come first, because this replica is not healthy without them.
+  if (comparer_.IsHurrying()) return;
+  const bool much =
+      !round_.found_little || !FewDiffer(found, 0) || (found > 0 && BUGGIFY(kHurryForOne));
   // New keys may be created faster than the regular steps cover them. The round would then never
   // end.
   const bool overdue =
       round_.expected < 0 && !cursor_.empty() && !PLANTED_BUG(kAntiEntropyChasesNewKeys);
-  if ((much || overdue) && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries)) HurryOn(found);
+  if ((much || overdue) && !core_->failed && !PLANTED_BUG(kAntiEntropyNeverHurries)) HurryOn();
 }
 
-// Starts the next step early. This is done if there is much to repair, if that is not known yet, or
-// if the round is overdue. The next step waits only until the repairs of this step are durable,
-// plus a pause, so repair keeps pace with the links and the disk but never outruns them.
-void AntiEntropy::HurryOn(uint32_t found) {
+// Starts the next step early. It waits only until the repairs of this step are durable, and for the
+// repair share. So repair keeps pace with the links and the disk but never outruns them.
+void AntiEntropy::HurryOn() {
   SOMETIMES(kAntiEntropyHurried);
   step_.hurried = true;
-  core_->seam.store->Barrier([this, found, alive = core_->alive,
-                              number = step_.number](const absl::Status& durable) {
-    if (!*alive || core_->failed || !durable.ok()) return;
-    const Duration rest = core_->Now() - step_.begun;
-    DECISION_IF(found > 0, kWholeNode, "hurries anti-entropy: the next step follows in {}", rest);
-    core_->seam.executor->After(rest, core_->Guarded([this, number] {
+  core_->seam.store->Barrier(core_->IfDurable([this, number = step_.number] {
+    core_->repair.Run([this, number] {
       if (number == step_.number) NextStep();
-    }));
-  });
+    });
+  }));
 }
 
 }  // namespace paxosstore

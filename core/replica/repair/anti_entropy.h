@@ -1,14 +1,19 @@
-// Anti-entropy: each step sends another replica a digest: the versions (newest chosen entries) of
-// the next few objects, in the order of their names. A replica that is behind gets one message for
-// each such object. This finds what no access touches: missed entries, and pending ones whose
-// proposer is gone. A step is small, so that repair never starves clients. If this replica holds
-// several groups (sets of slots on the same nodes), the digest goes to at least one replica of each
-// group. A digest also carries checksums of some values (value_comparer.h).
+// Anti-entropy repairs what no access touches. In each interval it does two things:
+//
+// - It compares fingerprints with the other replicas, and fetches missed entries
+// (range_comparer.h).
+// - It takes a *step* through the next few objects, in the order of their names. This finds pending
+//   entries whose proposer is gone, forgotten votes, and elements that are behind. A *round* of
+//   steps covers all objects.
+//
+// A step sends a digest to another replica of each group (set of slots on the same nodes). The
+// digest lists the step's undecided votes, and has checksums of some values (value_comparer.h).
+// While the cluster may have nodes without fingerprints, it lists the versions of all objects of
+// the step.
 #ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_ANTI_ENTROPY_H_
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_ANTI_ENTROPY_H_
 
 #include <cstdint>
-#include <deque>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,7 +22,9 @@
 #include "core/replica/elements/object_elements.h"
 #include "core/replica/objects/objects.h"
 #include "core/replica/repair/damaged_files.h"
+#include "core/replica/repair/digest_answers.h"
 #include "core/replica/repair/inventory.h"
+#include "core/replica/repair/range_comparer.h"
 #include "core/replica/repair/recovery.h"
 #include "core/replica/repair/scrubber.h"
 #include "core/replica/repair/value_comparer.h"
@@ -27,14 +34,17 @@ namespace paxosstore {
 class AntiEntropy {
  public:
   AntiEntropy(ShardCore* core, Members* members, Objects* objects, ObjectElements* elements,
-              Recovery* recovery, Inventory* inventory, DamagedFiles* damaged)
+              Recovery* recovery, RangeCopies* ranges, Inventory* inventory, DamagedFiles* damaged)
       : core_(core),
         members_(members),
         objects_(objects),
         elements_(elements),
         recovery_(recovery),
+        ranges_(ranges),
         inventory_(inventory),
         damaged_(damaged),
+        comparer_(core, members, objects, ranges),
+        answers_(core, members, objects),
         values_(core),
         scrubber_(core, &members->groups, [this](const std::string& name) { values_.Add(name); }) {}
 
@@ -44,16 +54,19 @@ class AntiEntropy {
   void Receive(const VersionDigestReply& reply);
   // Returns true if the last comparison of all objects with other replicas found almost none that
   // differ.
-  bool found_little() const { return round_.found_little; }
+  bool found_little() const { return comparer_.found_little(); }
+  // Call this after a change of members.
+  void Regroup() { comparer_.Regroup(); }
 
   // Checks that no reply is awaited while the object versions to compare are still being read, and
-  // checks the scrubber's invariants.
+  // checks the invariants of the parts.
   void CheckInvariants() const;
 
  private:
   // A run of objects that are consecutive by name, as the local store knows them.
   struct Page {
     // The name and newest chosen entry of each object, except those that have moved to other nodes.
+    // The list is empty if ranges are compared instead.
     std::vector<VersionDigest::Item> items;
     // The number of objects scanned, including those that have moved to other nodes.
     size_t seen = 0;
@@ -66,49 +79,31 @@ class AntiEntropy {
     bool last = false;
   };
 
-  struct Difference {
-    std::string object;
-    // The object's newest chosen entry at the peer and at this replica.
-    EntryId theirs, ours;
-  };
-  // The messages that remain to be sent in response to another replica's list of object versions.
-  // `reply` is sent last.
-  struct Answers {
-    NodeId to;
-    VersionDigestReply reply;
-    std::deque<Difference> left;
-    Instant begun;
-    // The name of the last differing object that was handled; empty before the first.
-    std::string last = {};
-  };
-
+  bool ComparesRanges() const;
+  bool YieldsToOtherWork() const;
   void SettleAlone();
   void NextStep();
   void BeginRound();
-  // Schedules `next` after a pause that is proportional to the time spent since `begun`.
-  template <typename F>
-  void GoOn(Instant begun, F next);
   void Read(VersionDigest digest, size_t left);
-  Page ReadPage(std::string_view after, size_t objects);
+  Page ReadPage(std::string_view after, size_t objects, bool lists);
   void SendDigest(VersionDigest digest, bool last);
   NodeId ChoosePeer(const Group& group);
   void RepairPage(const Page& page);
   bool MarkOrNote(const std::string& name);
   uint32_t Settle();
-  void HurryOn(uint32_t found);
-  void Compare(NodeId from, VersionDigest digest, Page ours);
-  bool ReadShared(NodeId other, std::string_view upto, size_t objects, Page& page) const;
-  void UseMemory(std::vector<VersionDigest::Item>& items) const;
-  void Answer(Answers answers);
-  bool Answer(NodeId to, const Difference& difference);
+  void EndStep();
+  void HurryOn();
 
   ShardCore* core_;
   Members* members_;
   Objects* objects_;
   ObjectElements* elements_;
   Recovery* recovery_;
+  RangeCopies* ranges_;
   Inventory* inventory_;
   DamagedFiles* damaged_;
+  RangeComparer comparer_;
+  DigestAnswers answers_;
   ValueComparer values_;
   Scrubber scrubber_;
 
@@ -124,7 +119,7 @@ class AntiEntropy {
     std::vector<std::string> unsettled;
     // The number of peers that have not yet replied to this step's list of object versions.
     uint32_t awaited = 0;
-    // The number of objects whose versions differ from a peer's, in this step's replies so far.
+    // The number of objects whose entries this step's replies have repaired so far.
     uint32_t differing = 0;
     // True if the step started ahead of the regular interval, to speed up repair.
     bool hurried = false;
@@ -138,6 +133,7 @@ class AntiEntropy {
     // The number of objects at the start of the current pass, minus those scanned since. It becomes
     // negative if new objects prolong the pass.
     int64_t expected = 0;
+    // True if the last round found little to repair, so that the next one need not hurry.
     bool found_little = false;
     // True if a peer failed to reply during the current pass over all objects, so that the pass
     // cannot prove that few objects differ.

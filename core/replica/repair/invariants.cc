@@ -38,7 +38,14 @@ void Recovery::CheckInvariants() const {
 
 void AntiEntropy::CheckInvariants() const {
   CHECK(!step_.reading || step_.awaited == 0);
+  comparer_.CheckInvariants();
   scrubber_.CheckInvariants();
+}
+
+void RangeComparer::CheckInvariants() const {
+  if (pass_ == nullptr) return;
+  CHECK(pass_->copy != nullptr);
+  CHECK(pass_->digest_round == 0 || !pass_->copy->busy());
 }
 
 void Scrubber::CheckInvariants() const { CHECK_LE(left_, core_->options.scrub_objects); }

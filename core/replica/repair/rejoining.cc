@@ -379,8 +379,10 @@ bool Rejoining::ComesBeforeBootstrap(const Message& message) const {
   // messages that would start a repair. Otherwise its peers would resend the same values in a loop.
   const auto* const digest = std::get_if<VersionDigest>(&message.body);
   const auto* const reply = std::get_if<VersionDigestReply>(&message.body);
-  const bool calls_for_repair =
-      (digest != nullptr && !digest->items.empty()) || (reply != nullptr && reply->differ > 0);
+  const auto* const page = std::get_if<RangeReply>(&message.body);
+  const bool calls_for_repair = (page != nullptr && !page->entries.empty()) ||
+                                (digest != nullptr && !digest->items.empty()) ||
+                                (reply != nullptr && reply->differ > 0);
   SOMETIMES_IF(may_be_new && calls_for_repair, kDifferencesIgnoredBeforeBootstrap);
   return may_be_new && (may_carry_entry || calls_for_repair) &&
          !PLANTED_BUG(kLearnsBeforeBootstrap);

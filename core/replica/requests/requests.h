@@ -57,6 +57,7 @@ class Requests final : public RequestScheduler, public ObjectListener {
   void Reschedule(Object& object) override { queue.Reschedule(object); }
   void RescheduleAll() override;
   void WakeWaiters(std::string_view object, EntryId version) override;
+  bool HasWaiters(std::string_view object) const override { return IsAwaited(object); }
 
   // Gives `object` the requests of the row that it has replaced. `started` belongs to the attempt
   // or the read that the object has resumed, if any, and `queued` arrived after it.

@@ -19,7 +19,7 @@ bool IsAboutObjects(const Message& message) {
   return std::holds_alternative<PaxosMessage>(message.body) ||
          std::holds_alternative<ReadQuery>(message.body) || IsBundle(message) ||
          std::holds_alternative<ReadReply>(message.body) ||
-
+         std::holds_alternative<RangeReply>(message.body) ||
          std::holds_alternative<VersionDigest>(message.body);
 }
 

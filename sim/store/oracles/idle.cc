@@ -20,7 +20,8 @@ bool IsOneOf(const Message& message) {
 // Returns the interval at which an idle cluster sends `message`, or nullopt if it never does.
 std::optional<Duration> PeriodOf(const Message& message, const ShardOptions& options) {
   if (IsOneOf<Heartbeat, MembersNotice>(message)) return options.heartbeat_every;
-  if (IsOneOf<VersionDigest, VersionDigestReply, CompareQuery, CompareReply>(message))
+  if (IsOneOf<VersionDigest, VersionDigestReply, RangeQuery, RangeReply, CompareQuery,
+              CompareReply>(message))
     return options.anti_entropy_every;
   return std::nullopt;
 }

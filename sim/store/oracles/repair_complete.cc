@@ -138,7 +138,7 @@ class NamedRecoveries final : public Oracle {
   void OnSend(const Hop& hop, const Message& message) override {
     if (const auto* query = std::get_if<RejoinQuery>(&message.body)) CheckAwaited(hop, *query);
     const auto* const digest = std::get_if<VersionDigest>(&message.body);
-    if (digest == nullptr) return;
+    if (digest == nullptr || digest->kind == VersionDigest::Kind::kExceptions) return;
     const ObservedReplica& self = cluster().replica(hop.from, hop.shard);
     Step& step = steps_[self];
     if (self.shard() == nullptr || step.round == digest->round) return;
@@ -148,10 +148,12 @@ class NamedRecoveries final : public Oracle {
     self.entries().Visit("", ShardStats::kNamesMax / 2, [&](const EntryStore::Summary& one) {
       if (one.recovering) step.recovering.emplace(one.object);
     });
-    for (const VersionDigest::Item& item : digest->items) {
-      if (before.recovering.contains(item.object) && step.recovering.contains(item.object) &&
-          std::ranges::count(self.process().stats().recovering, item.object) == 0)
-        Fail(self, "does not report that " + item.object + " is recovering");
+    for (const std::string& name : step.recovering) {
+      const bool is_passed = name > digest->after && (digest->upto.empty() || name <= digest->upto);
+      if (is_passed && before.recovering.contains(name) &&
+          self.shard()->configuration().Holds(self.node(), name) &&
+          std::ranges::count(self.process().stats().recovering, name) == 0)
+        Fail(self, "does not report that " + name + " is recovering");
     }
   }
 

@@ -66,7 +66,7 @@ class RepairPaceRules final : public Oracle {
 
   void OnSend(const Hop& hop, const Message& message) override {
     const auto* digest = std::get_if<VersionDigest>(&message.body);
-    if (digest == nullptr) return;
+    if (digest == nullptr || digest->kind == VersionDigest::Kind::kExceptions) return;
     Replica& replica = replicas_[{hop.from, hop.shard}];
     if (std::exchange(replica.round, digest->round) != digest->round) {
       replica.told.clear();

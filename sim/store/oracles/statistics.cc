@@ -54,8 +54,12 @@ class OwnStatistics final : public Oracle {
   }
 
   void OnDeliver(const Hop& hop, const Message& message) override {
-    if (std::holds_alternative<VersionDigestReply>(message.body))
-      seen_[cluster().replica(hop.to, hop.shard)].has_compared = true;
+    const ObservedReplica& self = cluster().replica(hop.to, hop.shard);
+    // In the newer data formats a digest lists only some objects, and so proves nothing.
+    if (std::holds_alternative<RangeReply>(message.body) ||
+        (std::holds_alternative<VersionDigestReply>(message.body) && self.shard() != nullptr &&
+         self.entries().data_format() < kDataFormatOfRangeCopies))
+      seen_[self].has_compared = true;
   }
 
   void OnTick(ObservedReplica& self) override {

@@ -6,7 +6,7 @@
 // 3. A message that only notifies its receiver of a chosen value is not answered with a newer one.
 //    Two replicas would otherwise keep answering each other for as long as the object changes.
 // 4. Background repair adds no data to a connection in which too much is waiting already.
-// 5. A page of a listing ends once it has the requested number of names, or too many bytes.
+// 5. A page of a listing or of a range copy ends once it has enough objects, or too many bytes.
 //
 // These rules hold under all faults. Breaking one never gives a wrong answer, but under load it
 // makes a slow replica or a slow link slower still.
@@ -125,6 +125,7 @@ class Traffic final : public Oracle {
   void OnSend(const Hop& hop, const Message& message) override {
     tally().Judged();
     CountCopy(hop, message);
+    if (const auto* page = std::get_if<RangeReply>(&message.body)) CheckPage(hop, message, *page);
     if (const Message* request = cluster().RepliedTo(hop)) CheckReply(hop, *request, message);
   }
 
@@ -153,6 +154,27 @@ class Traffic final : public Oracle {
              copies.writing ? "repeats a large value that the receiver is still writing"
                             : "repeats a large value although the receiver has not answered",
              message);
+  }
+
+  void CheckPage(const Hop& hop, const Message& message, const RangeReply& page) {
+    if (page.entries.empty()) return;
+    if (cluster().Underway(hop) > THRESHOLD(kRangeQueueBytes, kRepairQueueBytesMax).value())
+      return FailSend(hop, "adds a page to a full connection", message);
+    // The last value may exceed the limits, and so may others that have the same place.
+    size_t values = 0, bytes = 0;
+    std::optional<uint32_t> last_place;
+    for (auto entry = page.entries.rbegin(); entry != page.entries.rend(); ++entry) {
+      if (entry->value.size() > small_bytes_max_)
+        return FailSend(hop, "puts a large value into a page", message);
+      if (entry->value.empty()) continue;
+      last_place = last_place.value_or(PlaceOfObject(entry->object));
+      if (PlaceOfObject(entry->object) == last_place) continue;
+      ++values;
+      bytes += entry->value.size();
+    }
+    if (values >= THRESHOLD(kRangePageObjects, size_t{256}).value() ||
+        bytes >= THRESHOLD(kRangePageBytes, size_t{48} << 10).value())
+      FailSend(hop, "sends too large a page", message);
   }
 
   void CheckReply(const Hop& hop, const Message& request, const Message& reply) {

@@ -38,9 +38,23 @@ struct BodySize {
   uint64_t operator()(const RowMessage& m) const {
     return m.bitmaps.size() * kItemBytes + (m.bundle.has_value() ? m.bundle->items->size() : 0);
   }
+  uint64_t operator()(const std::vector<ObjectVersion>& versions) const {
+    uint64_t bytes = 0;
+    for (const ObjectVersion& version : versions) bytes += kItemBytes + version.object.size();
+    return bytes;
+  }
+  uint64_t operator()(const RangeQuery& m) const {
+    return m.ranges.size() * 2 * kItemBytes + (*this)(m.versions);
+  }
+  uint64_t operator()(const RangeReply& m) const {
+    uint64_t bytes = m.differing.size();
+    for (const RangeReply::Entry& entry : m.entries)
+      bytes += kItemBytes + entry.object.size() + entry.value.size() + entry.elements.size();
+    for (const std::string& object : m.unsettled) bytes += kItemBytes + object.size();
+    return bytes;
+  }
   uint64_t operator()(const VersionDigest& m) const {
-    uint64_t bytes = m.after.size() + m.upto.size();
-    for (const VersionDigest::Item& item : m.items) bytes += kItemBytes + item.object.size();
+    uint64_t bytes = m.after.size() + m.upto.size() + (*this)(m.items);
     for (const auto& checksum : m.checksums) bytes += kItemBytes + checksum.object.size();
     return bytes;
   }
@@ -68,7 +82,9 @@ struct BodySize {
   }
   uint64_t operator()(const CompareReply&) const { return 0; }
   uint64_t operator()(const Heartbeat&) const { return 0; }
-  uint64_t operator()(const VersionDigestReply& m) const { return m.upto.size(); }
+  uint64_t operator()(const VersionDigestReply& m) const {
+    return m.upto.size() + (*this)(m.chosen_votes);
+  }
   uint64_t operator()(const ForwardQuery& m) const {
     return m.request.object.size() + BytesOf(m.request);
   }

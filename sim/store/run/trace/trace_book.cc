@@ -61,6 +61,8 @@ ReportSubject About(const ReadBundle& m) { return About(m.queries); }
 ReportSubject About(const UnchangedBundle& m) { return About(m.queries); }
 ReportSubject About(const RowMessage&) { return {}; }
 ReportSubject About(const VersionDigest&) { return {}; }
+ReportSubject About(const RangeQuery&) { return {}; }
+ReportSubject About(const RangeReply&) { return {}; }
 ReportSubject About(const ListQuery&) { return {}; }
 ReportSubject About(const ListReply&) { return {}; }
 ReportSubject About(const ElementsQuery& m) { return {m.object, {}}; }

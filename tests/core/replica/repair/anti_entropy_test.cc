@@ -21,10 +21,11 @@ ShardOptions SmallSteps() {
   return options;
 }
 
-// Holds version 1 of the objects a to e.
+// Holds version 1 of the objects a to e. In its data format a digest lists all objects.
 struct ComparingReplica : LoneReplica {
   explicit ComparingReplica(const LoneOptions& options = {SmallSteps(), false, 3})
       : LoneReplica(options) {
+    data_format = kDataFormatOfRangeCopies - 1;
     for (const char* name : {"a", "b", "c", "d", "e"}) {
       Learn(name, 1, storage::MakeValue(1, "v"));
     }
@@ -55,9 +56,11 @@ struct ComparingReplica : LoneReplica {
   uint64_t last_round = 0;
   ObjectElements elements{&core, &members, &objects};
   Recovery recovery{&core, &members.generations, &objects};
+  RangeCopies ranges{&core, &members, &objects, &elements};
   Inventory inventory{&core, &members, &objects, &recovery};
   DamagedFiles damaged{&core, &members, &objects};
-  AntiEntropy anti_entropy{&core, &members, &objects, &elements, &recovery, &inventory, &damaged};
+  AntiEntropy anti_entropy{&core,     &members, &objects,   &elements,
+                           &recovery, &ranges,  &inventory, &damaged};
 };
 
 TEST(AntiEntropy, EachStepNamesTheNextFewObjectsAndTheLastOneBeginsAnew) {
