@@ -117,6 +117,10 @@ struct ListQuery {
   // If set, objects are listed in hash order, starting at this hash position (core/base/place.h),
   // and `after` is empty. Binaries before protocol version 6 ignore this field.
   std::optional<uint32_t> from_place = {};
+  // If `end_place` is not 0, the asker's own page ends there, and its range has this fingerprint
+  // (core/replica/requests/listed_types.h). Older binaries ignore both fields.
+  uint32_t end_place = 0;
+  uint64_t fingerprint = 0;
 };
 // One page of object names, in answer to a ListQuery.
 struct ListReply {
@@ -135,6 +139,8 @@ struct ListReply {
   // The hash position (core/base/place.h) at which the next page starts, if the replier has listed
   // in hash order; `upto` is then empty. Nullopt if it has listed in name order.
   std::optional<uint32_t> next_place = {};
+  // True if the replier has the fingerprint that the query names. It then lists no objects.
+  bool matches = false;
 };
 
 // Asks another replica for an object's elements (hash fields, table rows and so on), because the

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -16,6 +17,8 @@ namespace paxosstore {
 // (core/base/place.h). Objects with the same position are never split across pages.
 struct FromPlace {
   uint32_t place = 0;
+  // Whether the listing should try to fill in ObjectPage::types.
+  bool with_types = false;
 };
 // Where a page of a listing begins: after an object name, for a listing in name order, or at a hash
 // position, for a listing in hash order.
@@ -24,8 +27,12 @@ using ListFrom = std::variant<std::string, FromPlace>;
 struct ObjectPage {
   // The reason why the listing was refused; empty on success.
   std::string refused;
-  // The names of the objects on this page, in ascending order.
+  // The names of the objects on this page, in ascending order. If `types` is not empty, they are in
+  // hash order instead.
   std::vector<std::string> objects;
+  // This is empty, or has a text for each object. A text that is not empty is the result of a
+  // consistent read: the object's only key has the object's name and this type, as TYPE reports it.
+  std::vector<std::string_view> types;
   // In a listing in name order, the name after which the next page starts.
   std::string upto;
   // In a listing in hash order, the hash position at which the next page starts; kObjectPlaces if

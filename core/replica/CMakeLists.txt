@@ -16,7 +16,7 @@ paxosstore_library(core_replica
     repair/value_comparer.cc requests/change_watch.cc requests/deadlines.cc requests/evaluator.cc
     requests/delegated_requests.cc requests/delegation.cc
     requests/expiry.cc requests/fairness.cc requests/held_answers.cc requests/invariants.cc requests/load_limit.cc
-    requests/long_reads.cc
+    requests/listed_types.cc requests/long_reads.cc
     requests/open_dumps.cc
     requests/long_writes.cc requests/sliced_evaluation.cc
     requests/object_listing.cc requests/reader.cc requests/request_queue.cc requests/requests.cc requests/waiting.cc

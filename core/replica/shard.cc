@@ -434,7 +434,9 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (const auto* query = std::get_if<ForwardQuery>(&message.body)) return Receive(from, *query);
   if (!reconfiguration.Admits(from, frame)) return;
   const auto* listing = std::get_if<ListQuery>(&message.body);
-  if (listing != nullptr && listing->with_keys) return inventory_.Receive(from, *listing);
+  // Any node may ask for names, but a fingerprint confirms reads and is filtered like a read query.
+  if (listing != nullptr && listing->with_keys && listing->end_place == 0)
+    return inventory_.Receive(from, *listing);
   if (!members.spoken_as.contains(from)) return;
   rejoining_.Follow(from, message.generation);
   if (const auto* beat = std::get_if<Heartbeat>(&message.body)) {

@@ -155,6 +155,8 @@ absl::Status Read(const wire::RangeReply& in, RangeReply& out) {
 absl::Status Read(const wire::ListQuery& in, ListQuery& out) {
   out = {in.round(), in.after(), in.limit(), in.with_keys()};
   if (in.has_from_place()) out.from_place = in.from_place();
+  out.end_place = in.end_place();
+  out.fingerprint = in.fingerprint();
   return absl::OkStatus();
 }
 
@@ -166,6 +168,7 @@ absl::Status Read(const wire::ListReply& in, ListReply& out) {
   out.live_keys = in.live_keys();
   out.keys_by_group.assign(in.keys_by_group().begin(), in.keys_by_group().end());
   if (in.has_next_place()) out.next_place = in.next_place();
+  out.matches = in.matches();
   return absl::OkStatus();
 }
 

@@ -160,6 +160,8 @@ struct BodyToWire {
     out.mutable_list_query()->set_limit(in.limit);
     out.mutable_list_query()->set_with_keys(in.with_keys);
     if (in.from_place.has_value()) out.mutable_list_query()->set_from_place(*in.from_place);
+    out.mutable_list_query()->set_end_place(in.end_place);
+    out.mutable_list_query()->set_fingerprint(in.fingerprint);
   }
   void operator()(const ListReply& in) const {
     wire::ListReply& to = *out.mutable_list_reply();
@@ -170,6 +172,7 @@ struct BodyToWire {
     to.set_live_keys(in.live_keys);
     for (const uint64_t keys : in.keys_by_group) to.add_keys_by_group(keys);
     if (in.next_place.has_value()) to.set_next_place(*in.next_place);
+    to.set_matches(in.matches);
   }
   void operator()(const ElementsQuery& in) const {
     wire::ElementsQuery& to = *out.mutable_elements_query();

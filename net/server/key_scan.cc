@@ -23,26 +23,46 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
     DECISION(kWholeNode, "lists {} objects of shard {} from place {}", listed.objects.size(),
              from.shard, from.object_place);
     objects = std::move(listed.objects);
-    std::ranges::stable_sort(objects, {}, PlaceOfObject);
+    types = std::move(listed.types);
+    if (types.empty()) std::ranges::stable_sort(objects, {}, PlaceOfObject);
+    types.resize(objects.size());
     page.next = {from.shard, listed.next_place};
     if (PLANTED_BUG(kScanSkipsLastObject) && !listed.finished && !objects.empty())
       objects.pop_back();
     DECISION(kWholeNode, "scans the {} objects {}, and continues at place {}", objects.size(),
              objects, listed.next_place);
     if (from.key_place > 0) return SelectKeysAt(from.object_place, from.key_place);
-    ReadKeysOf(*backend, from.shard, objects,
+    std::vector<std::string> unread;
+    for (size_t i = 0; i < objects.size(); ++i) {
+      if (types[i].empty()) unread.push_back(objects[i]);
+    }
+    ReadKeysOf(*backend, from.shard, std::move(unread),
                [self = shared_from_this()](KeyPage read) { self->OnRead(std::move(read)); });
   }
 
   void OnRead(KeyPage read) {
     if (read.error.has_value()) return Fail(*std::move(read.error));
     page.keys = std::move(read.keys);
-    if (!read.next.has_value()) return std::move(done)(std::move(page));
+    if (!read.next.has_value()) {
+      AddListedKeys(objects.size());
+      return std::move(done)(std::move(page));
+    }
     // One object has too many keys for one read. The page ends at its place.
     const uint32_t place = PlaceOfObject(read.next->object);
     std::erase_if(page.keys,
                   [place](const KeyPage::Key& key) { return key.object_place == place; });
+    const auto end = std::ranges::lower_bound(objects, place, {}, PlaceOfObject);
+    AddListedKeys(static_cast<size_t>(end - objects.begin()));
     SelectKeysAt(place, 0);
+  }
+
+  // Removes the first `count` objects, and adds those of their keys that the listing has read.
+  void AddListedKeys(size_t count) {
+    page.keys.reserve(page.keys.size() + count);
+    for (size_t i = 0; i < count; ++i) {
+      if (!types[i].empty()) page.keys.push_back({std::move(objects[i]), std::string(types[i])});
+    }
+    objects.erase(objects.begin(), objects.begin() + static_cast<ptrdiff_t>(count));
   }
 
   // Adds some keys of the objects at `object_place` to the page, and ends the page there.
@@ -85,7 +105,8 @@ struct KeyScan : std::enable_shared_from_this<KeyScan> {
   Backend* backend = nullptr;
   ScanPosition from;
   ScanPageFn done;
-  std::vector<std::string> objects;  // in the order of their places
+  std::vector<std::string> objects;     // in the order of their places
+  std::vector<std::string_view> types;  // as in ObjectPage, with a text for each listed object
   std::optional<PageSelector> selector;
   ScanPage page;
 };
@@ -108,7 +129,12 @@ void ScanKeys(Backend& backend, uint32_t database, ScanPosition from, uint32_t c
     scan->from.shard = backend.shards() - 1;
     return scan->OnListed(std::move(only));
   }
-  backend.ListObjects(from.shard, FromPlace{from.object_place}, count, [scan](ObjectPage listed) {
+  const FromPlace first{from.object_place, /*with_types=*/from.key_place == 0};
+  backend.ListObjects(from.shard, first, count, [scan](ObjectPage listed) {
+    for (size_t i = listed.types.size(); i-- > 0;) {
+      if (DatabaseOfObject(listed.objects[i]) != 0)
+        listed.types.erase(listed.types.begin() + static_cast<ptrdiff_t>(i));
+    }
     KeepDatabaseZero(listed.objects);
     scan->OnListed(std::move(listed));
   });

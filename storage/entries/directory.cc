@@ -11,6 +11,7 @@
 #include "core/base/object_of_key.h"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
+#include "core/base/prefetch.h"
 #include "core/base/threshold.h"
 #include "core/paxoslog/default_object.h"
 
@@ -143,10 +144,16 @@ void Directory::VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Object&
 
 bool Directory::VisitRange(Places range, absl::FunctionRef<bool(const Object&)> visit) const {
   if (range.empty()) return true;
-  for (auto at = by_place_.lower_bound(uint64_t{range.begin} << 32); at != by_place_.end(); ++at) {
-    const uint64_t key = *at;
-    if (key >> 32 >= range.end) break;
-    if (!visit(objects_[key & UINT32_MAX])) return false;
+  // Neighbouring places are scattered in memory, so a few objects are prefetched together.
+  std::array<const Object*, 16> batch;
+  auto at = by_place_.lower_bound(uint64_t{range.begin} << 32);
+  for (size_t count = batch.size(); count == batch.size();) {
+    for (count = 0; count < batch.size() && at != by_place_.end() && *at >> 32 < range.end; ++at)
+      Prefetch(batch[count++] = &objects_[*at & UINT32_MAX]);
+    for (size_t i = 0; i < count; ++i) Prefetch(batch[i]->name().data());
+    for (size_t i = 0; i < count; ++i) {
+      if (!visit(*batch[i])) return false;
+    }
   }
   return true;
 }

@@ -29,16 +29,15 @@ ListReply NamesHeldByPlace(const EntryStore& store, const ListQuery& query,
   reply.next_place = kObjectPlaces;
   const size_t limit = query.limit == 0 ? kNamesPerReply : query.limit;
   size_t looked_at = 0, bytes = 0;
-  uint32_t last_place = 0;
+  std::string_view last;
   store.VisitByPlace(*query.from_place, [&](const EntryStore::Summary& s) {
-    const uint32_t place = PlaceOfObject(s.object);
     const bool is_full =
         reply.objects.size() >= limit || bytes >= kBytesPerReply || looked_at >= kLookedAtPerReply;
-    if (is_full && place != last_place) {
-      reply.next_place = place;
+    if (is_full && PlaceOfObject(s.object) != PlaceOfObject(last)) {
+      reply.next_place = PlaceOfObject(s.object);
       return false;
     }
-    last_place = place;
+    last = s.object;
     ++looked_at;
     if (IsAskedFor(query, s) && counts(s.object))
       bytes += reply.objects.emplace_back(s.object).size();
@@ -79,10 +78,29 @@ ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
   return reply;
 }
 
+std::optional<uint64_t> FingerprintForReads(const EntryStore& store, const Members& members,
+                                            Places range) {
+  const auto& generations = members.generations;
+  if (!generations->knows_all || generations.rejoining() || generations.bootstrapping())
+    return std::nullopt;
+  const RangeSummary summary = store.SummaryOfRange(range);
+  // A promise may be the one that ends a recovery, which counts only when it is durable.
+  if (summary.unknown > 0 || summary.recovering > 0 || summary.promises > 0) return std::nullopt;
+  return summary.fingerprint;
+}
+
 ListReply ListShared(const EntryStore& store, const Members& members, const Objects& objects,
                      NodeId other, const ListQuery& query) {
-  ListReply reply = NamesHeld(
-      store, query, [&](std::string_view object) { return members.groups.Share(other, object); });
+  ListReply reply;
+  const Places range{query.from_place.value_or(0), std::min(query.end_place, kObjectPlaces)};
+  if (!range.empty() && FingerprintForReads(store, members, range) == query.fingerprint) {
+    reply.round = query.round;
+    reply.next_place = range.end;
+    reply.matches = true;
+  } else {
+    reply = NamesHeld(store, query,
+                      [&](std::string_view object) { return members.groups.Share(other, object); });
+  }
   reply.live_keys = objects.writer.CountKeys(Slots());
   if (!query.with_keys) return reply;
   for (const SlotGroup& group : members.configuration.groups)

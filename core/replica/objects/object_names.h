@@ -4,6 +4,7 @@
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECT_NAMES_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_OBJECT_NAMES_H_
 
+#include <optional>
 #include <string_view>
 
 #include "absl/functional/function_ref.h"
@@ -18,6 +19,11 @@ namespace paxosstore {
 // objects with a pending entry, which may create a key.
 ListReply NamesHeld(const EntryStore& store, const ListQuery& query,
                     absl::FunctionRef<bool(std::string_view object)> counts);
+
+// Returns the fingerprint of `range`, or nullopt if this replica cannot confirm reads with it, for
+// example because it may have lost votes.
+std::optional<uint64_t> FingerprintForReads(const EntryStore& store, const Members& members,
+                                            Places range);
 
 // Lists the page that `query` asks for, of the objects that both this replica and `other` hold. The
 // reply also carries this replica's key counts.

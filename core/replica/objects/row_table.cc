@@ -54,6 +54,15 @@ EntryId RowTable::Version(std::string_view name) const {
   return VersionOf(Find(name, &handle).stored);
 }
 
+bool RowTable::TryRead(const Row& row, ValueView* value) const {
+  const StoredRow& stored = row.stored;
+  if (stored.memory == nullptr || stored.recovering || VersionOf(stored) == EntryId()) return false;
+  if (!stored.promised.IsNone() && !HasLearned(stored)) return false;
+  if (stored.memory->cached()) return ParseValue(stored.memory->value(), value);
+  const auto encoded = core_->seam.store->TryReadChosen(row.name, row.handle);
+  return encoded.has_value() && ParseValue(*encoded, value);
+}
+
 void RowTable::Vote(const Row& row, const RowVote& vote, const ValueView& value) {
   DECISION(row.name,
            "accepts value {} at ballot {} for entry {} as a row (the store has promise {} after "

@@ -49,6 +49,10 @@ class RowTable {
   // Returns 0 for a row without a record.
   EntryId Version(std::string_view name) const;
 
+  // Sets `*value` to the row's chosen value, which is valid until the next read or write. Returns
+  // false if there is none, if a later entry has begun, or if the read would wait for the disk.
+  [[nodiscard]] bool TryRead(const Row& row, ValueView* value) const;
+
   // Starts to write the row's vote for `value`. The caller waits for it with EntryStore::Barrier.
   void Vote(const Row& row, const RowVote& vote, const ValueView& value);
   // Starts to write the row's promise in the same way. `voted` is the value that the row has

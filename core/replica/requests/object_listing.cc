@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/place.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 
 namespace paxosstore {
 
@@ -30,6 +31,7 @@ void ObjectListing::Next(ListQuery query, std::optional<Own> own, ObjectPageFn d
   listing.deadline = context_.clock->Now() + context_.timeout;
   if (own.has_value()) listing.replies[own->node] = std::move(own->reply);
   if (own.has_value() && own->has_all) listing.has_all = own->node;
+  if (own.has_value()) listing.types = std::move(own->types);
   Ask(listing);
   EndIfComplete(round);
 }
@@ -67,6 +69,7 @@ void ObjectListing::Regroup(Groups groups, NodeId self) {
   context_.groups = std::move(groups);
   for (auto& [round, listing] : listings_) {
     std::erase_if(listing.replies, [self](const auto& reply) { return reply.first != self; });
+    listing.types.clear();
   }
 }
 
@@ -75,7 +78,8 @@ void ObjectListing::RefuseAll(const std::string& why) {
 }
 
 void ObjectListing::EndIfComplete(uint64_t round) {
-  const auto& replies = listings_.at(round).replies;
+  Listing& listing = listings_.at(round);
+  auto& replies = listing.replies;
   const auto has_answered = [&replies](const Group& group) {
     return group.IsQuorum(
         group.Where([&](ReplicaIndex i) { return replies.contains(group.nodes[i]); }));
@@ -88,17 +92,24 @@ void ObjectListing::EndIfComplete(uint64_t round) {
   ObjectPage page;
   page.finished = true;
   page.next_place = kObjectPlaces;
-  page.live_keys = CountKeys(listings_.at(round));
+  page.live_keys = CountKeys(listing);
+  std::erase_if(replies, [](const auto& reply) { return reply.second.matches; });
   for (const auto& [node, names] : replies) {
     if (names.finished) continue;
     page.upto = page.finished ? names.upto : std::min(page.upto, names.upto);
     page.next_place = std::min(page.next_place, names.next_place.value_or(kObjectPlaces));
     page.finished = false;
   }
-  const auto is_on_page =
-      [&, by_place = listings_.at(round).query.from_place.has_value()](const std::string& name) {
-        return by_place ? PlaceOfObject(name) < page.next_place : name <= page.upto;
-      };
+  if (!listing.types.empty() && replies.size() == 1) {
+    SOMETIMES(kPageConfirmed);
+    page.objects = std::move(replies.begin()->second.objects);
+    page.types = std::move(listing.types);
+    return End(round, std::move(page));
+  }
+  const auto is_on_page = [&, by_place =
+                                  listing.query.from_place.has_value()](const std::string& name) {
+    return by_place ? PlaceOfObject(name) < page.next_place : name <= page.upto;
+  };
   std::set<std::string> objects;
   for (const auto& [node, names] : replies) {
     for (const std::string& name : names.objects) {

@@ -33,6 +33,8 @@ class ObjectListing {
     // True if the local replica has every object of the replica groups that it belongs to. The key
     // count of such a group is then taken from it, not from the replica that reports the most keys.
     bool has_all = false;
+    // The page gets these ObjectPage::types if all other replies match the query's fingerprint.
+    std::vector<std::string_view> types = {};
   };
   struct Context {
     Clock* clock;
@@ -73,6 +75,7 @@ class ObjectListing {
     Instant deadline;
     std::map<NodeId, ListReply> replies;
     NodeId has_all;
+    std::vector<std::string_view> types;
     TimerId timer;
   };
   void Ask(Listing& listing);

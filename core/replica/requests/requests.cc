@@ -13,6 +13,7 @@
 #include "core/cluster/object_gate.h"
 #include "core/model/attached_messages.h"
 #include "core/replica/objects/object_names.h"
+#include "core/replica/requests/listed_types.h"
 
 namespace paxosstore {
 namespace {
@@ -119,10 +120,26 @@ void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn do
           ObjectPage::Refused("this node does not know all objects yet; try another node"));
     });
   }
-  const ListQuery query = ObjectListing::QueryFor(core_->NextRound(), from, limit);
+  ListQuery query = ObjectListing::QueryFor(core_->NextRound(), from, limit);
   const NodeId self = core_->seam.self;
-  listing.Next(query, {{self, ListShared(*core_->seam.store, *members_, *objects_, self, query)}},
-               std::move(done));
+  const EntryStore& store = *core_->seam.store;
+  ObjectListing::Own own{self, ListShared(store, *members_, *objects_, self, query)};
+  if (const auto* first = std::get_if<FromPlace>(&from); first != nullptr && first->with_types) {
+    const Places range{first->place, *own.reply.next_place};
+    if (const std::optional<uint64_t> fingerprint = FingerprintForReads(store, *members_, range)) {
+      query.end_place = range.end;
+      query.fingerprint = *fingerprint;
+      own.types = ReadListedTypes(*objects_, members_->wall_clock, own.reply.objects);
+      // As for any read, the gate is asked at the beginning and at the end.
+      ClearRefusedTypes(core_->seam.gate, own.reply.objects, own.types);
+      done = [core = core_, alive = core_->alive, then = std::move(done)](ObjectPage page) mutable {
+        if (!*alive) return std::move(then)(ObjectPage::Refused("this shard has stopped"));
+        ClearRefusedTypes(core->seam.gate, page.objects, page.types);
+        std::move(then)(std::move(page));
+      };
+    }
+  }
+  listing.Next(std::move(query), std::move(own), std::move(done));
 }
 
 bool Requests::IsReading(NodeId from, const ForwardQuery& query) {

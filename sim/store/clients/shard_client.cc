@@ -136,6 +136,7 @@ std::optional<ObjectPage> AskForPage(ShardClient& client, ReplicaHost& host, Sha
   const bool was_settled = AreMembersSettled(world, shard);
   std::optional<ObjectPage> page;
   host.ListObjects(from, size, [&](ObjectPage answer) {
+    if (!answer.types.empty()) std::ranges::sort(answer.objects);
     page = std::move(answer);
     client.Wake();
   });
@@ -250,14 +251,15 @@ std::vector<uint32_t> ShardClient::List(const ScriptedOperation& operation) {
   poll();
   Await([&] { return has_arrived || is_gone; });
 
-  ListFrom from = by_place ? ListFrom(FromPlace()) : ListFrom("");
+  const bool with_types = page_size % 2 == 0;
+  ListFrom from = by_place ? ListFrom(FromPlace{0, with_types}) : ListFrom("");
   const auto next_page = [&]() -> std::optional<Page> {
     const std::optional<ObjectPage> page = AskForPage(*this, host, shard, from, page_size, is_gone);
     if (!page.has_value()) return std::nullopt;
     const bool is_stable = !world_->NewestOf(shard).changed() && AreAllDisksIntact(*world_, shard);
     group().Report(kListingsName, truth.FindWrongPage(from, *page, is_stable));
     if (page->finished) return Page{page->objects, std::nullopt};
-    from = by_place ? ListFrom(FromPlace{page->next_place}) : ListFrom(page->upto);
+    from = by_place ? ListFrom(FromPlace{page->next_place, with_types}) : ListFrom(page->upto);
     return Page{page->objects, by_place ? std::to_string(page->next_place) : page->upto};
   };
   const std::vector<std::string> found =

@@ -29,8 +29,9 @@ SENT_FIELDS(Bundle, number, ballot, items, prepares, earlier_vote)
 SENT_FIELDS(RowMessage, bitmaps, bundle)
 SENT_FIELDS(VersionDigest, round, after, upto, items, checksums, kind)
 SENT_FIELDS(VersionDigestReply, round, differ, upto, chosen_votes)
-SENT_FIELDS(ListQuery, round, after, limit, with_keys, from_place)
-SENT_FIELDS(ListReply, round, objects, finished, upto, live_keys, keys_by_group, next_place)
+SENT_FIELDS(ListQuery, round, after, limit, with_keys, from_place, end_place, fingerprint)
+SENT_FIELDS(ListReply, round, objects, finished, upto, live_keys, keys_by_group, next_place,
+            matches)
 SENT_FIELDS(ElementsQuery, object, round, chosen, since, at_least, after)
 SENT_FIELDS(ElementsReply::Entry, entry, value)
 SENT_FIELDS(ElementsReply, object, round, since, newer, entries, version, after, image, changes,

@@ -1,0 +1,57 @@
+#include "core/replica/requests/listed_types.h"
+
+#include "core/base/cost.h"
+#include "core/base/slices.h"
+#include "core/cluster/object_gate.h"
+#include "core/model/command.h"
+#include "core/model/object_state.h"
+
+namespace paxosstore {
+namespace {
+
+// Returns the encoded state in the object's newest value. The result is empty if that value is not
+// known to be chosen, or is not at hand.
+std::string_view DecidedStateOf(const Objects& objects, std::string_view name) {
+  if (const Object* const object = objects.Peek(name)) {
+    const ObjectLog& log = object->log();
+    if (!log.vouches() || log.HoldsPendingValue() || log.chosen_value() == nullptr) return {};
+    return log.chosen_value()->payload;
+  }
+  StoreHandle handle;
+  ValueView value;
+  return objects.rows.TryRead(objects.rows.Find(name, &handle), &value) ? value.payload
+                                                                        : std::string_view();
+}
+
+}  // namespace
+
+std::vector<std::string_view> ReadListedTypes(const Objects& objects, const ShardClock& clock,
+                                              const std::vector<std::string>& names) {
+  std::vector<std::string_view> types(names.size());
+  model::ObjectState now, state;
+  clock.Stamp(now);
+  const CostMeter meter;
+  for (size_t i = 0; i < names.size() && !FillsTask(meter.spent()); ++i) {
+    const std::string_view encoded = DecidedStateOf(objects, names[i]);
+    Spend(kByteCost, encoded.size());
+    if (!model::DecodeObjectState(encoded, &state) || state.keys.size() != 1) continue;
+    const auto& [key, entry] = *state.keys.begin();
+    const bool may_have_expired =
+        entry.expires_at_ms != 0 && (now.stamp_ms == model::kNoTime || HasExpired(entry, now));
+    if (key == names[i] && !may_have_expired) types[i] = ToString(entry.type);
+  }
+  return types;
+}
+
+void ClearRefusedTypes(const ObjectGate* gate, const std::vector<std::string>& names,
+                       std::vector<std::string_view>& types) {
+  if (gate == nullptr) return;
+  Request read;
+  read.commands.push_back(model::LookAt(""));
+  for (size_t i = 0; i < types.size(); ++i) {
+    read.object = names[i];
+    if (gate->Refusal(read) != nullptr) types[i] = {};
+  }
+}
+
+}  // namespace paxosstore
