@@ -54,7 +54,9 @@ bool ParseItems(const Bundle& bundle, std::vector<BundleItem>* items) {
     item.chosen = EntryId(in.Varint());
     if (reads) continue;
     item.chosen_at = {in.Varint(), NodeId(in.Varint32())};
-    if (has_values && (!ParseValue(in.Bytes(), &item.value) || !item.value.IsPlain())) return false;
+    if (has_values && (!ParseValue(in.Bytes(), &item.value) ||
+                       !(item.value.IsPlain() || item.value.skip_to > item.chosen)))
+      return false;
     if (item.chosen == EntryId() && !item.chosen_at.IsNone()) return false;
   }
   items->resize(count);

@@ -22,8 +22,8 @@ inline constexpr size_t kBundleItemsMax = 64;
 // A set of the items of a bundle. Bit i, counted from the lowest, stands for item i.
 using ItemSet = uint64_t;
 
-// From this data format on, all nodes understand bundles at ordinary ballots, and answer a bundle
-// that is sent again.
+// From this data format on, all nodes understand bundles at ordinary ballots and with skip values,
+// and answer a bundle that is sent again.
 inline constexpr uint32_t kDataFormatOfBundledPrepares = 15;
 
 struct Bundle {

@@ -216,6 +216,7 @@ void Shard::Impl::Drain(absl::AnyInvocable<void() &&> drained) {
   requests.expiry.Stop();
   requests.converter.Stop();
   collector_.Stop();
+  rows.PromoteSkips();
   reconfiguration.Stop();
   requests.waiting.RefuseAll("this node is shutting down");
   drained_ = std::move(drained);

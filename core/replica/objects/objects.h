@@ -34,6 +34,8 @@ class ObjectListener {
   virtual void OnLoaded(Object& /*object*/) {}
   // The object has a newer chosen entry.
   virtual void OnChosen(Object& /*object*/) {}
+  // The skip value `id` has moved the row `name` on to `version`. No Object may be loaded here.
+  virtual void OnRowSkipped(std::string_view /*name*/, EntryId /*version*/, ProposalId /*id*/) {}
   // The object is still in memory, but its slot has moved to other nodes.
   virtual void OnMovedAway(Object& /*object*/) {}
 
@@ -60,6 +62,7 @@ class Objects {
   // Sets the listeners that are notified of object events, in the order given. Call it before any
   // object is loaded.
   void SetListeners(std::vector<ObjectListener*> listeners) { listeners_ = std::move(listeners); }
+  const std::vector<ObjectListener*>& listeners() const { return listeners_; }
 
   // Returns the Object. If there is none, promotes the row, reading from the store what is not
   // cached. Returns null if the store has failed, or if this replica does not hold the object.

@@ -13,15 +13,21 @@
 namespace paxosstore {
 
 struct Object;
+struct Row;
 
 class RowPath {
  public:
   // Takes `request` and `done` and returns true, unless the request needs an Object. `group` holds
   // the request's object.
   virtual bool Admit(const Group& group, Request& request, ResultFn& done) = 0;
-  // Returns whether the object is a row that has unanswered requests.
+  // Proposes the value `skip` (Value::skip_to) for a row whose chosen value is `chosen`. Returns
+  // false if that needs an Object. The caller must call SendSkips before it loads any Object.
+  // REQUIRES: the row is not active, and RowTable::TryRead has just returned `chosen`.
+  virtual bool ProposeSkip(const Row& row, const ValueView& chosen, const ValueView& skip) = 0;
+  virtual void SendSkips() = 0;
+  // Returns whether the object is a row that has unanswered requests or proposes a skip value.
   virtual bool IsActive(std::string_view name) const = 0;
-  // Returns whether no row has unanswered requests.
+  // Returns whether no row is active.
   virtual bool idle() const = 0;
 
   // The undecided proposal of a row.

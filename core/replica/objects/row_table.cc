@@ -125,6 +125,7 @@ RowBallots RowTable::DurableOf(const Row& row) const {
 void RowTable::Learn(const Row& row, std::string_view value) {
   RowMemory& memory = *row.stored.memory;
   CHECK(memory.bundled && !memory.learned);
+  if (row.stored.accepted_keys == 0 && LearnSkip(row, value)) return;
   if (!durable_.empty() && memory.unsynced) ForgetDurable(row);
   NoteChosen(memory, /*own=*/row.stored.accepted.replica == core_->seam.self);
   memory.chosen_ms = RowTimeOf(core_->TimeOfTurn());
@@ -139,6 +140,28 @@ void RowTable::Learn(const Row& row, std::string_view value) {
   core_->scheduler->WakeWaiters(row.name, VersionOf(row.stored));
   // Until the store knows that this entry is chosen, it keeps the previous one.
   if (core_->seam.store->ShortOfRoom() || BUGGIFY(kMarkAtOnce)) Mark(row);
+}
+
+// Returns false if `value` is no skip value. A mark cannot name the entry to which the log skips,
+// so the value is written again, as in ObjectLog::Learn.
+bool RowTable::LearnSkip(const Row& row, std::string_view value) {
+  ValueView view;
+  if (!ParseValue(value, &view) || view.IsPlain()) return false;
+  SOMETIMES(kRowSkipped);
+  DECISION(row.name, "learns as a row that value {} skips to entry {}", view.id, view.skip_to);
+  if (skip_.value == nullptr || skip_.value->id != view.id) skip_.value = CopyValue(view);
+  skip_.kind = EntryRecord::Kind::kChosen;
+  skip_.object = row.name;
+  skip_.entry = view.skip_to;
+  skip_.handle = row.handle;
+  Clear(row);
+  core_->seam.store->Write(skip_, Done());
+  if (ShardObserver* const observer = core_->seam.observer)
+    observer->OnChosen(row.name, view.skip_to, *skip_.value);
+  for (ObjectListener* listener : objects_->listeners())
+    listener->OnRowSkipped(row.name, view.skip_to, view.id);
+  core_->scheduler->WakeWaiters(row.name, view.skip_to);
+  return true;
 }
 
 // --- marks

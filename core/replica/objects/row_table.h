@@ -65,7 +65,7 @@ class RowTable {
   }
   // Returns the durable state of the row's pending entry. REQUIRES: RowMemory::unsynced is set.
   RowBallots DurableOf(const Row& row) const;
-  // Notes that `value`, which is the row's vote, is chosen.
+  // Notes that `value`, which is the row's vote, is chosen. A skip value may remove the record.
   void Learn(const Row& row, std::string_view value);
   // Caches `value`, the encoded value of the row's version.
   void Cache(RowMemory& memory, std::string_view value);
@@ -93,6 +93,7 @@ class RowTable {
   void CheckInvariants() const;
 
  private:
+  bool LearnSkip(const Row& row, std::string_view value);
   void RecordInherited(const Row& row, Ballot ballot);
   void KeepDurable(const Row& row);
   void ForgetDurable(const Row& row);
@@ -109,6 +110,7 @@ class RowTable {
   uint64_t looks_ = 0;   // How many more rows the next Shrink may examine.
   EntryRecord mark_;     // All chosen marks reuse this record, to avoid allocations.
   EntryRecord promise_;  // All promises reuse this record.
+  EntryRecord skip_;     // Its value is decoded once for all tombstones of a slot.
   // The durable state of each unsynced row for which that state is not empty. The row may have
   // reported it, so an Object that takes its place must know it. The map is never iterated.
   absl::flat_hash_map<std::string, RowBallots> durable_;

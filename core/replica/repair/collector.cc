@@ -45,14 +45,33 @@ bool HasStateOfDefault(const Object& object, const Object& default_object) {
          !HasOpenRound(object) && !HasOpenRound(default_object);
 }
 
+bool IsEngineHolding(const StorageEngine& engine, std::string_view name) {
+  return engine.Applied(name) != EntryId() || !engine.ImportProgress(name).empty();
+}
+
+// Returns whether the row proposes a skip value, or has voted for one in a bundle.
+bool IsSkippingAsRow(const ShardCore& core, std::string_view name) {
+  StoreHandle handle;
+  const StoredRow row = core.seam.store->FindRow(name, &handle);
+  if (!row.memory->bundled) return false;
+  ValueView value;
+  return ParseValue(row.accepted.IsNone() ? core.row_path->ProposalOf(name).value
+                                          : core.row_path->VoteOf(name, row),
+                    &value) &&
+         !value.IsPlain();
+}
+
 // Returns whether this replica knows of an unfinished Paxos round that makes a deleted key's record
 // in `slot` removable. Its own rounds on such records count unless they serve a client.
-bool HasSkipsUnderWay(const EntryStore& store, const Objects& objects, uint32_t slot) {
+bool HasSkipsUnderWay(const ShardCore& core, const Objects& objects, uint32_t slot) {
   bool found = false;
-  VisitSlot(store, slot, [&](const EntryStore::Summary& s) {
+  VisitSlot(*core.seam.store, slot, [&](const EntryStore::Summary& s) {
     if (found || !s.tombstone || IsInternalObject(s.object)) return;
     const Object* const object = objects.Peek(s.object);
-    if (object == nullptr) return;
+    if (object == nullptr) {
+      found = s.pending && IsSkippingAsRow(core, s.object);
+      return;
+    }
     const ValuePtr& pending = object->log().pending().actual().value;
     const bool serves_client = object->HasBatch() || object->protocol.reading();
     // A record cannot be removed while its chosen skip value is being written.
@@ -68,14 +87,24 @@ bool HasSkipsUnderWay(const EntryStore& store, const Objects& objects, uint32_t 
 bool TombstoneSummary::Add(const ObjectLog& log) {
   const ValuePtr& value = log.chosen_value();
   if (value == nullptr) return true;
-  absl::StatusOr<RequestWindow> window = RequestWindow::Decode(value->window);
-  absl::StatusOr<model::ObjectState> state = model::DecodeObjectState(value->payload);
-  if (!window.ok() || !state.ok()) return false;
+  ValueView view;
+  view.id = value->id;
+  view.window = value->window;
+  view.payload = value->payload;
+  view.skip_to = value->skip_to;
+  return Add(log.chosen(), view);
+}
+
+bool TombstoneSummary::Add(EntryId version, const ValueView& value) {
   TombstoneSummary one;
-  one.version_ = log.chosen();
-  one.window_ = *std::move(window);
-  one.state_ = *std::move(state);
-  if (!value->skips()) one.window_.RememberProposal(value->id);
+  model::ObjectState state;
+  if (!one.window_.Parse(value.window) || !model::DecodeObjectState(value.payload, &state))
+    return false;
+  one.version_ = version;
+  one.stamp_ms_ = state.stamp_ms;
+  one.script_time_us_ = state.script_time_us;
+  one.last_collection_ = state.last_collection;
+  if (value.skip_to == EntryId()) one.window_.RememberProposal(value.id);
   Add(one);
   return true;
 }
@@ -83,24 +112,35 @@ bool TombstoneSummary::Add(const ObjectLog& log) {
 void TombstoneSummary::Add(const TombstoneSummary& other) {
   version_ = std::max(version_, other.version_);
   if (!PLANTED_BUG(kSkipForgetsRequests)) window_.Absorb(other.window_);
-  state_.stamp_ms = std::max(state_.stamp_ms, other.state_.stamp_ms);
-  state_.last_collection = std::max(state_.last_collection, other.state_.last_collection);
-  state_.script_time_us = std::max(state_.script_time_us, other.state_.script_time_us);
+  stamp_ms_ = std::max(stamp_ms_, other.stamp_ms_);
+  script_time_us_ = std::max(script_time_us_, other.script_time_us_);
+  last_collection_ = std::max(last_collection_, other.last_collection_);
 }
 
 bool TombstoneSummary::IsCoveredBy(const ObjectLog& default_log) const {
-  TombstoneSummary kept;
-  if (default_log.chosen() <= version_ || !kept.Add(default_log)) return false;
-  TombstoneSummary both = kept;
-  both.Add(*this);
-  return both.window_ == kept.window_ && both.state_ == kept.state_;
+  TombstoneSummary of_default;
+  return of_default.Add(default_log) && IsCoveredBy(of_default);
+}
+
+bool TombstoneSummary::IsCoveredBy(const TombstoneSummary& of_default) const {
+  if (of_default.version_ <= version_ || of_default.stamp_ms_ < stamp_ms_ ||
+      of_default.script_time_us_ < script_time_us_ ||
+      of_default.last_collection_ < last_collection_)
+    return false;
+  RequestWindow both = of_default.window_;
+  both.Absorb(window_);
+  return both == of_default.window_;
 }
 
 ValuePtr TombstoneSummary::MakeSkip(ProposalId id) const {
   auto value = std::make_shared<Value>();
   value->id = id;
   value->window = window_.Encode();
-  value->payload = model::Encode(state_);
+  model::ObjectState state;
+  state.stamp_ms = stamp_ms_;
+  state.script_time_us = script_time_us_;
+  state.last_collection = last_collection_;
+  value->payload = model::Encode(state);
   value->skip_to = version_.Next();
   DECISION(kWholeNode,
            "sums up tombstones up to entry {} in value {}, with a request floor of entry {}",
@@ -118,16 +158,19 @@ void Collector::StepIn(Duration delay) {
   timer_ = core_->seam.executor->After(delay, core_->Guarded([this] { Step(); }));
 }
 
+bool Collector::MayCollect() const {
+  EntryStore& store = *core_->seam.store;
+  return store.data_format() >= kDataFormatOfDefaultObjects && store.HasRoom() &&
+         members_->generations->knows_all && !core_->backlog.HoldsBackWrites();
+}
+
 void Collector::Step() {
   timer_ = TimerId();
   if (stopped_ || PLANTED_BUG(kTombstonesStay)) return;
   const Instant now = core_->Now();
   const Duration look_every = core_->options.tombstone_lifetime / kLooksPerLifetime;
   EntryStore& store = *core_->seam.store;
-  if (store.data_format() < kDataFormatOfDefaultObjects || !store.HasRoom() ||
-      !members_->generations->knows_all || core_->backlog.HoldsBackWrites()) {
-    return StepIn(std::max(look_every, kCollectEvery));
-  }
+  if (!MayCollect()) return StepIn(std::max(look_every, kCollectEvery));
   if (now >= find_at_) {
     find_at_ = now + look_every;
     FindSlots();
@@ -140,7 +183,8 @@ void Collector::Step() {
   }
   std::erase_if(proposing_, [this](const std::string& name) {
     const Object* object = objects_->Peek(name);
-    return object == nullptr || !object->log().attempting();
+    if (object != nullptr) return !object->log().attempting();
+    return core_->row_path == nullptr || !core_->row_path->IsActive(name);
   });
   for (size_t seen = 0; seen < kCollectedAtOnce && proposing_.size() < kSkipsUnderWayMax &&
                         !by_due_.empty() && by_due_.begin()->first <= now && !core_->failed;) {
@@ -154,11 +198,14 @@ void Collector::Step() {
 
 void Collector::FindSlots() {
   const EntryStore& store = *core_->seam.store;
+  // A mass deletion, such as FLUSHALL, may end first. Each slot then needs only one cycle.
+  const uint64_t keys = objects_->writer.CountKeys(Slots());
+  if (std::exchange(keys_seen_, keys) > keys + kTombstonesPerVisitMax) return;
   for (auto slot = store.NextSlotWithTombstone(0); slot.has_value();
        slot = store.NextSlotWithTombstone(*slot + 1)) {
     if (plans_.contains(*slot) || members_->groups.OfSlot(*slot) == nullptr) continue;
     DECISION(kWholeNode, "plans to collect the tombstones of slot {}", *slot);
-    Schedule(*slot, LifetimeIn(*slot) - core_->options.tombstone_lifetime);
+    Schedule(*slot, FirstWaitIn(*slot));
   }
 }
 
@@ -180,6 +227,11 @@ void Collector::DropOrphans() {
 Duration Collector::LifetimeIn(uint32_t slot) const {
   const bool preferred = members_->Preferred(DefaultObjectOf(slot)) == core_->seam.self;
   return core_->options.tombstone_lifetime * (preferred ? 1 : 2);
+}
+
+// The other replicas first examine a slot when the preferred one has normally emptied it.
+Duration Collector::FirstWaitIn(uint32_t slot) const {
+  return (LifetimeIn(slot) - core_->options.tombstone_lifetime) * 7 / 4;
 }
 
 void Collector::Schedule(uint32_t slot, Duration delay) {
@@ -205,19 +257,39 @@ void Collector::OnChosen(Object& object) {
     // starve the clients.
     const bool has_won = object.log().chosen_value()->id.proposer == core_->seam.self;
     SOMETIMES_IF(!has_won, kTombstonesLeftToWinner);
-    Schedule(plan->first, has_won ? Duration() : LifetimeIn(plan->first));
+    // The winner's visit goes ahead of all overdue ones, so that the others do not take over.
+    Schedule(plan->first, has_won ? Instant() - core_->Now() : LifetimeIn(plan->first));
   } else {
     removable_[object.name] = object.log().chosen();
-    // The slot's next garbage collection cycle is postponed, so that all replicas have time to
-    // remove this deleted key's record. A new cycle would make the record unremovable again.
-    const Duration pause = core_->options.tombstone_lifetime / 2;
-    if (plan != plans_.end() && plan->second.due < core_->Now() + pause)
-      Schedule(plan->first, pause);
+    Postpone(SlotOfObject(object.name));
   }
   StepIn(kCollectEvery);
 }
 
+// The record is removed at once if nothing has to be loaded or flushed for that.
+void Collector::OnRowSkipped(std::string_view name, EntryId version, ProposalId id) {
+  const uint32_t slot = SlotOfObject(name);
+  Postpone(slot);
+  const Object* const default_object = objects_->Peek(DefaultObjectOf(slot));
+  if (default_object != nullptr && default_object->log().chosen() == version &&
+      default_object->log().chosen_value()->id == id && !HasOpenRound(*default_object) &&
+      applier_->drops() == drops_flushed_ && !IsEngineHolding(*core_->seam.engine, name) &&
+      !stopped_ && MayCollect())
+    return WriteRemoval(name);
+  removable_[std::string(name)] = version;
+  StepIn(kCollectEvery);
+}
+
+// Postpones the slot's next cycle, so that all replicas have time to remove the records that have
+// got a skip value. A new cycle would make those records unremovable again.
+void Collector::Postpone(uint32_t slot) {
+  const Duration pause = core_->options.tombstone_lifetime / 2;
+  const auto plan = plans_.find(slot);
+  if (plan != plans_.end() && plan->second.due < core_->TimeOfTurn() + pause) Schedule(slot, pause);
+}
+
 size_t Collector::Visit(uint32_t slot) {
+  if (core_->seam.store->counts().tombstones == 0) return plans_.erase(slot);
   Object* const default_object = objects_->Get(DefaultObjectOf(slot));
   if (default_object == nullptr) {
     plans_.erase(slot);
@@ -230,11 +302,13 @@ size_t Collector::Visit(uint32_t slot) {
     Schedule(slot, LifetimeIn(slot));
     return 1;
   }
+  // A replica can remove a tombstone at once only if it knows the default object's newest entry.
+  objects_->SendNotice(*default_object);
   if (!plan.summary.has_value() || plan.summary->IsCoveredBy(log))
     return VisitTombstones(slot, *default_object);
   // A new garbage collection cycle must wait for the Paxos rounds of the previous one, because it
   // would invalidate them. On slow disks, no record of a deleted key would then ever be removed.
-  if (!log.attempting() && HasSkipsUnderWay(*core_->seam.store, *objects_, slot)) {
+  if (!log.attempting() && HasSkipsUnderWay(*core_, *objects_, slot)) {
     DECISION(default_object->name, "does not advance yet: tombstones are still being skipped");
     return VisitTombstones(slot, *default_object);
   }
@@ -280,15 +354,53 @@ size_t Collector::VisitTombstones(uint32_t slot, const Object& default_object) {
   });
   // An abandoned promise would make each new object of the slot begin with a prepare.
   if (default_is_open && !plan.summary.emplace().Add(default_object.log())) plan.summary.reset();
+  const size_t examined = names.size();
+  if (core_->row_path != nullptr) VisitRows(names, default_object, plan);
   for (const std::string& name : names) {
     const bool was_resident = objects_->Peek(name) != nullptr;
     Object* const object = objects_->Get(name);
-    if (object == nullptr) return names.size();
+    if (object == nullptr) return examined;
     VisitTombstone(*object, default_object, plan);
     if (!was_resident && !core_->failed) objects_->Evict(name);
   }
-  Schedule(slot, LifetimeIn(slot));
-  return 1 + names.size();
+  // A replica that has waited longer than a lifetime for its first visit makes up for that now.
+  const Duration first_cycle = LifetimeIn(slot) * 2 - core_->options.tombstone_lifetime;
+  Schedule(slot,
+           std::exchange(plan.is_new, false) ? first_cycle - FirstWaitIn(slot) : LifetimeIn(slot));
+  return 1 + examined;
+}
+
+void Collector::VisitRows(std::vector<std::string>& names, const Object& default_object,
+                          Plan& plan) {
+  TombstoneSummary of_default;
+  if (!of_default.Add(default_object.log()) || PLANTED_BUG(kRemovedWithoutSkip)) return;
+  std::string encoded;
+  ValueView skip;
+  if (const ValuePtr& value = default_object.log().chosen_value(); value != nullptr) {
+    EncodeValue(*value, encoded);
+    CHECK(ParseValue(encoded, &skip));
+  }
+  RowPath& path = *core_->row_path;
+  std::erase_if(names, [&](const std::string& name) {
+    if (core_->failed || path.IsActive(name)) return true;
+    if (!objects_->forms.MakeRow(name)) return false;
+    StoreHandle handle;
+    const Row row = objects_->rows.Find(name, &handle);
+    if (row.stored.memory != nullptr && row.stored.memory->bundled) return true;
+    ValueView value;
+    TombstoneSummary summary;
+    if (!objects_->rows.TryRead(row, &value) || value.id == skip.id || value.live_keys > 0 ||
+        !summary.Add(VersionOf(row.stored), value))
+      return false;
+    if (!summary.IsCoveredBy(of_default)) {
+      (plan.summary.has_value() ? *plan.summary : plan.summary.emplace()).Add(summary);
+      return true;
+    }
+    if (!path.ProposeSkip(row, value, skip)) return false;
+    proposing_.push_back(name);
+    return true;
+  });
+  path.SendSkips();
 }
 
 void Collector::VisitTombstone(Object& object, const Object& default_object, Plan& plan) {
@@ -334,7 +446,7 @@ void Collector::FlushEngine() {
   remove_at_ = core_->Now() + core_->options.tombstone_lifetime / kLooksPerLifetime;
   StorageEngine& engine = *core_->seam.engine;
   for (const auto& [name, version] : removable_) {
-    if (engine.Applied(name) == EntryId() && engine.ImportProgress(name).empty()) continue;
+    if (!IsEngineHolding(engine, name)) continue;
     if (Object* object = objects_->Get(name)) applier_->BringUp(*object);
     if (core_->failed) return;
   }
@@ -366,10 +478,14 @@ void Collector::Remove(const std::string& name, EntryId version) {
     removable_.emplace(name, version);
     return;
   }
+  WriteRemoval(name);
+}
+
+void Collector::WriteRemoval(std::string_view name) {
   SOMETIMES(kTombstoneRemoved);
   DECISION(name, "removes its tombstone");
   ++core_->stats.tombstones_removed;
-  store.Write(RemovalOf(name), Done());
+  core_->seam.store->Write(RemovalOf(std::string(name)), Done());
 }
 
 }  // namespace paxosstore

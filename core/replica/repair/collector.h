@@ -39,12 +39,14 @@ class TombstoneSummary {
   // Merges the state of the newest chosen entry of `log` into this summary. Returns false, and
   // changes nothing, if the entry is malformed.
   [[nodiscard]] bool Add(const ObjectLog& log);
+  [[nodiscard]] bool Add(EntryId version, const ValueView& value);
   void Add(const TombstoneSummary& other);
 
   // Returns whether the newest entry of `default_log` is later than all the tombstones, and keeps
   // everything in this summary. `default_log` is the log of the slot's default object, whose state
   // stands for all objects without a record.
   bool IsCoveredBy(const ObjectLog& default_log) const;
+  bool IsCoveredBy(const TombstoneSummary& of_default) const;
   // Returns a value without keys, with proposal id `id`, that holds this summary and moves a log on
   // to the entry after the newest tombstone.
   ValuePtr MakeSkip(ProposalId id) const;
@@ -52,7 +54,9 @@ class TombstoneSummary {
  private:
   EntryId version_;
   RequestWindow window_;
-  model::ObjectState state_;
+  // These are the fields of model::ObjectState that never decrease.
+  int64_t stamp_ms_ = 0, script_time_us_ = 0;
+  uint64_t last_collection_ = 0;
 };
 
 class Collector final : public ObjectListener {
@@ -64,6 +68,7 @@ class Collector final : public ObjectListener {
   void Start();
   void Stop() { stopped_ = true; }
   void OnChosen(Object& object) override;
+  void OnRowSkipped(std::string_view name, EntryId version, ProposalId id) override;
 
   // Checks that each slot whose tombstones await removal (`plans_`) has exactly one entry in the
   // schedule (`by_due_`).
@@ -80,6 +85,8 @@ class Collector final : public ObjectListener {
     // tombstones (`summary`). The value goes to the slot's default object, which stands for all
     // objects without a record.
     bool proposed = false;
+    // True until the tombstones are examined for the first time.
+    bool is_new = true;
     // Maps each entry of a tombstone that another node has prepared to the time at which the
     // collector first saw the promise.
     std::map<std::pair<std::string, EntryId>, Instant> prepared;
@@ -93,12 +100,15 @@ class Collector final : public ObjectListener {
     std::optional<std::string> after = "";
   };
 
+  bool MayCollect() const;
   void Step();
   void StepIn(Duration delay);
   void FindSlots();
   void DropOrphans();
   Duration LifetimeIn(uint32_t slot) const;
+  Duration FirstWaitIn(uint32_t slot) const;
   void Schedule(uint32_t slot, Duration delay);
+  void Postpone(uint32_t slot);
   // Takes the next step in removing the tombstones of `slot`. Returns about how many objects it has
   // examined.
   size_t Visit(uint32_t slot);
@@ -107,10 +117,14 @@ class Collector final : public ObjectListener {
   // to the tombstone to make that removable. Other tombstones are summarized for a later step.
   // Returns about how many objects were examined.
   size_t VisitTombstones(uint32_t slot, const Object& default_object);
+  // Does what VisitTombstone does for those of `names` that are quiet rows, and removes them from
+  // `names`.
+  void VisitRows(std::vector<std::string>& names, const Object& default_object, Plan& plan);
   void VisitTombstone(Object& object, const Object& default_object, Plan& plan);
   void Propose(Object& object, ValuePtr value);
   void FlushEngine();
   void Remove(const std::string& name, EntryId version);
+  void WriteRemoval(std::string_view name);
 
   ShardCore* core_;
   Members* members_;
@@ -128,6 +142,8 @@ class Collector final : public ObjectListener {
   // How many objects had been dropped from the storage engine (Applier::drops) when its last
   // completed flush began. No flush is needed until that count grows.
   uint64_t drops_flushed_ = 0;
+  // The number of keys that the shard had when it last looked for new tombstones.
+  uint64_t keys_seen_ = 0;
   Instant find_at_, remove_at_, step_at_;
   TimerId timer_;
   Sweep sweep_;

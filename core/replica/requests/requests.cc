@@ -327,7 +327,9 @@ void Requests::TakeOver(Object& object, Batch started, const Value* proposed,
            started.ops.size(), queued.size());
   if (PLANTED_BUG(kPromotionReversesQueue)) std::ranges::reverse(queued);
   queue.PutBack(object, std::move(queued));
-  if (object.log().attempting() && !PLANTED_BUG(kPromotedItemProposedAgain)) {
+  // The proposal of a skip value has no requests.
+  if (object.log().attempting() && !started.ops.empty() &&
+      !PLANTED_BUG(kPromotedItemProposedAgain)) {
     object.requests.batch = std::move(started);
     if (!evaluator_.DecodeProposed(object, *proposed)) return;
   } else if (object.protocol.reading()) {

@@ -37,7 +37,8 @@ void SentBundles::CheckInvariants() const {
     }
     ForEachItem(bundle.open, [sent = &bundle](size_t i) {
       const ActiveRow& active = *sent->rows[i];
-      CHECK(active.stage == ActiveRow::Stage::kBundled && !active.started.ops.empty());
+      CHECK(active.stage == ActiveRow::Stage::kBundled);
+      CHECK(!active.started.ops.empty() || (*DecodeValue(ValueOf(active)))->skips());
       CHECK(active.item.bundle == sent && active.item.index == i);
     });
     if (bundle.message.reads()) continue;

@@ -90,6 +90,8 @@ bool ReceivedBundles::Write(Received& received, size_t index, uint32_t data_form
   if (!bundle.prepares && std::max(model::DataFormatOf(item.value.payload),
                                    RequestWindow::DataFormatOf(item.value.window)) > data_format)
     return false;
+  if (data_format < kDataFormatOfBundledPrepares && !bundle.prepares && !item.value.IsPlain())
+    return false;
   const ActiveRow* const active = active_->Find(item.object);
   if ((active != nullptr && !MayBePassedOver(*active)) || BUGGIFY(kLeaveRowPath)) return false;
   if (!objects_->forms.MakeRow(item.object)) return false;

@@ -41,6 +41,10 @@ bool SuitsRow(const Request& request, const ShardOptions& options) {
          BytesOf(request) <= ValueBytesMax(options);
 }
 
+bool FitsBundle(std::string_view name, const ValueView& value, const ShardOptions& options) {
+  return name.size() <= kRowNameBytesMax && value.encoded.size() <= ValueBytesMax(options);
+}
+
 void RowEvaluator::ReadClock(const ShardClock& clock) {
   model::ObjectState now;
   clock.Stamp(now);

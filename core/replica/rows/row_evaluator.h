@@ -15,6 +15,8 @@ namespace paxosstore {
 
 // Returns whether `request` has only short commands that a string can serve at once.
 bool SuitsRow(const Request& request, const ShardOptions& options);
+// Returns whether an object's name and value are short enough for an item of a bundle.
+bool FitsBundle(std::string_view name, const ValueView& value, const ShardOptions& options);
 
 class RowEvaluator {
  public:

@@ -143,6 +143,33 @@ void RowRequests::Finish(ActiveRow& active) {
   active.queued.empty() ? active_.Remove(active) : Schedule(active);
 }
 
+// --- skip values
+
+bool RowRequests::ProposeSkip(const Row& row, const ValueView& chosen, const ValueView& skip) {
+  EntryStore& store = *core_->seam.store;
+  if (!AreRowsUsable(*core_, *members_) || store.data_format() < kDataFormatOfBundledPrepares ||
+      !IsQuiet(row.stored) || store.ShortOfRoom() || BUGGIFY(kLeaveRowPath))
+    return false;
+  if (!FitsBundle(row.name, skip, core_->options) || !FitsBundle(row.name, chosen, core_->options))
+    return false;
+  const Group& group = *members_->groups.Of(row.name);
+  const DecisionScope scope(row.name);
+  if (!row.stored.memory->cached()) objects_->rows.Cache(*row.stored.memory, chosen.encoded);
+  ActiveRow& active = active_.FindOrAdd(row.name, group);
+  active.handle = *row.handle;
+  active.started.entry = VersionOf(row.stored).Next();
+  active.skip_deadline = core_->TimeOfTurn() + core_->options.request_timeout;
+  sent_.Propose(active, row, sent_.BallotFor(row, chosen, group), chosen, skip);
+  sent_.SendFull();
+  return true;
+}
+
+void RowRequests::PromoteSkips() {
+  for (const ActiveRow& active : active_.all()) {
+    if (active.stage == Stage::kBundled && active.started.ops.empty()) Promote(active);
+  }
+}
+
 // --- cold values
 
 // Makes sure that the row's value is cached. Returns false if that would wait for the disk.

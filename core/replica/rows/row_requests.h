@@ -19,6 +19,8 @@ class RowRequests final : public RowPath {
               ReadAnswers* answers);
 
   bool Admit(const Group& group, Request& request, ResultFn& done) override;
+  bool ProposeSkip(const Row& row, const ValueView& chosen, const ValueView& skip) override;
+  void SendSkips() override { sent_.SendAll(); }
   bool IsActive(std::string_view name) const override { return active_.Find(name) != nullptr; }
   bool idle() const override { return active_.empty(); }
   Proposal ProposalOf(std::string_view name) const override;
@@ -29,6 +31,8 @@ class RowRequests final : public RowPath {
 
   // Handles the bitmaps and the bundle of another replica. This also works while rows are disabled.
   void Receive(NodeId from, const RowMessage& message, DeliverFn deliver);
+  // Leaves the open proposals of skip values to Objects, so that `idle` does not wait for them.
+  void PromoteSkips();
   // Sends the commit notices that are waiting for a message to go with.
   void SendNotices() { sender_.SendQueued(); }
 

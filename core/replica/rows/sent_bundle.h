@@ -47,7 +47,9 @@ inline void AddItem(SentBundle& bundle, ActiveRow& active) {
   active.item = {&bundle, bundle.rows.size(), 0, 0, Ballot()};
   bundle.open |= OnlyItem(bundle.rows.size());
   bundle.rows.push_back(&active);
-  bundle.deadline = std::min(bundle.deadline, active.started.ops.front()->deadline);
+  const std::vector<OpPtr>& ops = active.started.ops;
+  bundle.deadline =
+      std::min(bundle.deadline, ops.empty() ? active.skip_deadline : ops.front()->deadline);
 }
 
 // Adds the row as an item that proposes the encoded `value`.

@@ -79,6 +79,27 @@ TEST(Tombstones, OfDeletedAndExpiredKeysLeaveOnlyTheDefaultObject) {
   EXPECT_TRUE(cluster.Converges());
 }
 
+TEST(Tombstones, OfOneSlotShareTheirMessages) {
+  constexpr uint64_t kKeys = 120;
+  WorldOptions options = Cluster::Options(3, /*repair=*/false);
+  options.shard->tombstone_lifetime = Seconds(1);
+  Cluster cluster(options, 1);
+  cluster.RunFor(Milliseconds(200));
+  std::vector<std::string> keys;
+  for (int number = 0; keys.size() < kKeys; ++number) {
+    std::string name = "n" + std::to_string(number);
+    if (SlotOfObject(name) == 0) keys.push_back(std::move(name));
+  }
+  for (const std::string& key : keys) ASSERT_EQ(cluster.Ask(n1, "SET " + key + " v"), "OK");
+  for (const std::string& key : keys) cluster.Begin(n1, "DEL " + key);
+  cluster.RunFor(Milliseconds(900));
+  const ShardStats before = cluster.stats();
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.stats().tombstones_removed == 3 * kKeys; },
+                               Seconds(1)));
+  EXPECT_EQ(cluster.stats().entries_proposed - before.entries_proposed, kKeys + 1);
+  EXPECT_LT(cluster.stats().messages_sent - before.messages_sent, kKeys);
+}
+
 TEST(ExpiryBacklog, IsLeftToEachPreferredReplicaUntilItStops) {
   constexpr uint64_t kKeys = 1500;
   WorldOptions options = Cluster::Options(3, /*repair=*/false);
