@@ -1,6 +1,7 @@
 #include "core/replica/requests/object_listing.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <utility>
 
@@ -110,13 +111,17 @@ void ObjectListing::EndIfComplete(uint64_t round) {
                                   listing.query.from_place.has_value()](const std::string& name) {
     return by_place ? PlaceOfObject(name) < page.next_place : name <= page.upto;
   };
-  std::set<std::string> objects;
-  for (const auto& [node, names] : replies) {
-    for (const std::string& name : names.objects) {
-      if (page.finished || is_on_page(name)) objects.insert(name);
-    }
+  for (auto& [node, reply] : replies) {
+    std::vector<std::string>& names = reply.objects;
+    if (!page.finished) std::erase_if(names, std::not_fn(is_on_page));
+    if (!std::ranges::is_sorted(names)) std::ranges::sort(names);
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+    std::vector<std::string> earlier = std::exchange(page.objects, {});
+    page.objects.reserve(names.size());
+    std::set_union(std::move_iterator(earlier.begin()), std::move_iterator(earlier.end()),
+                   std::move_iterator(names.begin()), std::move_iterator(names.end()),
+                   std::back_inserter(page.objects));
   }
-  page.objects.assign(objects.begin(), objects.end());
   End(round, std::move(page));
 }
 

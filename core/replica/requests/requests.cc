@@ -133,8 +133,11 @@ void Requests::ListObjects(const ListFrom& from, uint32_t limit, ObjectPageFn do
       // As for any read, the gate is asked at the beginning and at the end.
       ClearRefusedTypes(core_->seam.gate, own.reply.objects, own.types);
       done = [core = core_, alive = core_->alive, then = std::move(done)](ObjectPage page) mutable {
-        if (!*alive) return std::move(then)(ObjectPage::Refused("this shard has stopped"));
-        ClearRefusedTypes(core->seam.gate, page.objects, page.types);
+        if (*alive) {
+          ClearRefusedTypes(core->seam.gate, page.objects, page.types);
+        } else {
+          std::ranges::fill(page.types, std::string_view());
+        }
         std::move(then)(std::move(page));
       };
     }
