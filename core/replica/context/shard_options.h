@@ -35,7 +35,7 @@ struct ShardOptions {
   // The interval between steps of anti-entropy, the background comparison of objects with another
   // replica.
   Duration anti_entropy_every = Seconds(1);
-  // The number of objects whose newest entries are compared with a peer's in each background step.
+  // The number of objects that each step checks for pending entries and missing elements.
   uint32_t anti_entropy_objects = 256;
   // The number of objects read back from disk in each background step, to find damage.
   uint32_t scrub_objects = 64;

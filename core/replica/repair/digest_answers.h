@@ -16,7 +16,7 @@
 namespace paxosstore {
 
 // One step of repair reads this many objects for a digest, or for its answer.
-inline constexpr auto kDigestObjectsAtOnce = THRESHOLD(kDigestObjects, size_t{128});
+inline constexpr auto kDigestObjectsAtOnce = THRESHOLD(kDigestObjects, size_t{32});
 
 // Returns the number of objects that a step of anti-entropy covers if it starts early.
 inline size_t ObjectsOfHurriedStep(const ShardOptions& options) {

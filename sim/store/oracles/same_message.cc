@@ -38,8 +38,8 @@ SENT_FIELDS(ElementsReply, object, round, since, newer, entries, version, after,
             finished)
 SENT_FIELDS(CompareQuery, object, round, entry, after, upto)
 SENT_FIELDS(CompareReply, round, digest)
-SENT_FIELDS(Heartbeat, log_upto, known, known_upto, hears, votes, has_room, shown, first, repair,
-            echo, probe, answers_probe, disk_delay)
+SENT_FIELDS(Heartbeat, log_upto, known, known_upto, hears, votes, has_room, shown, first, echo,
+            probe, answers_probe, disk_delay)
 SENT_FIELDS(RejoinQuery, round, generation, blank, known, known_upto, process)
 SENT_FIELDS(RejoinReply, round, known, own, blank, may_be_new, outdated, others, data_format,
             refused, process, known_upto)

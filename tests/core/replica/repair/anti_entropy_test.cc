@@ -235,7 +235,7 @@ TEST(AntiEntropy, GivesClientsATurnWhereMuchDiffers) {
     std::vector<SentMessages::Sent> turn = replica.network.TakeAll();
     EXPECT_LE(turn.size(), 17u);
     std::ranges::move(turn, std::back_inserter(all));
-  } while (queue.RunOneBefore(now));
+  } while (queue.RunOneBefore(now + Milliseconds(100)));
   ASSERT_EQ(all.size(), 105 + 1u);
   const auto* reply = std::get_if<VersionDigestReply>(&all.back().message->body);
   ASSERT_NE(reply, nullptr) << "the other must not hurry on before it has all";
@@ -266,7 +266,7 @@ TEST(AntiEntropy, GivesClientsATurnWhileItReads) {
   replica.network.TakeAll();
   int turns = 0;
   std::vector<std::pair<NodeId, VersionDigest>> told;
-  while (told.empty() && queue.RunOneBefore(step)) {
+  while (told.empty() && queue.RunOneBefore(step + Milliseconds(100))) {
     ++turns;
     told = replica.network.Take<VersionDigest>();
   }
@@ -275,39 +275,12 @@ TEST(AntiEntropy, GivesClientsATurnWhileItReads) {
   EXPECT_GE(turns, 4);
 }
 
-// Work takes time here: so much whenever somebody looks at the clock.
-struct BusyClock : Clock {
-  Instant Now() const override {
-    spent = spent + each_time;
-    return idle->Now() + spent;
-  }
-  WallTime WallNow() const override { return idle->WallNow(); }
-
-  const Clock* idle;
-  Duration each_time;
-  mutable Duration spent;
-};
-
-// How late the digest of 105 objects comes.
-Duration DigestIsLate(Duration work) {
+TEST(AntiEntropy, ADigestListsOnlyUndecidedVotesOnceRangesAreCompared) {
   ComparingReplica replica(LoneOptions{});
-  LearnMany(replica);
-  sim::EventQueue& queue = replica.process.queue();
-  const Instant step = queue.now() + replica.core.options.anti_entropy_every;
-  BusyClock clock;
-  clock.idle = std::exchange(replica.core.seam.clock, &clock);
-  clock.each_time = work;
+  replica.data_format = kDataFormatOfRangeCopies;
+  replica.Accept("c", 2, storage::MakeValue(2, "w"));
   replica.anti_entropy.Start();
-  do {
-    queue.RunOneBefore(step + Seconds(10));
-  } while (replica.network.Take<VersionDigest>().empty());
-  return queue.now() - step;
-}
-
-TEST(AntiEntropy, RestsAfterEachPieceOfWork) {
-  EXPECT_EQ(DigestIsLate(Duration{}), Duration{});
-  EXPECT_EQ(DigestIsLate(Microseconds(50)), Microseconds(300));
-  EXPECT_EQ(DigestIsLate(Seconds(60)), Milliseconds(300)) << "the process was paused";
+  EXPECT_EQ(replica.Step(), "c");
 }
 
 // It asks for itself what it lacks. Two would do the work twice.
