@@ -22,6 +22,8 @@ namespace {
 constexpr auto kObjectsPerPage = THRESHOLD(kRangePageObjects, uint32_t{256});
 constexpr auto kBytesPerPage = THRESHOLD(kRangePageBytes, size_t{48} << 10);
 constexpr auto kLooksPerPage = THRESHOLD(kRangePageLooks, size_t{2048});
+// A page whose values are not in the page cache ends after this time, because its reads block.
+constexpr Duration kBlockedPerPage = Milliseconds(1);
 // The elements of a larger object are copied separately (core/replica/elements/copier.h).
 constexpr auto kPagedElementBytesMax = THRESHOLD(kRangeElementBytes, uint64_t{16} << 10);
 // No page is sent behind this many queued bytes, because votes would be delayed or dropped.
@@ -56,7 +58,7 @@ class PageBuilder {
   bool IsFull() const {
     const size_t named = reply_.entries.size() + reply_.unsettled.size();
     return named >= kObjectsPerPage || named >= query_.limit || bytes_ >= kBytesPerPage ||
-           looks_ >= kLooksPerPage;
+           looks_ >= kLooksPerPage || is_late_;
   }
 
   void Cover(uint32_t index) {
@@ -164,6 +166,7 @@ class PageBuilder {
       return std::string(*encoded);
     } else {
       value = store_.LoadEntry(row.name, row.stored.chosen).value_or(nullptr);
+      is_late_ = core_.Now() - begun_ >= kBlockedPerPage;
     }
     std::string encoded;
     if (objects_.sender.IsLarge(value)) {
@@ -201,6 +204,8 @@ class PageBuilder {
   std::map<std::string_view, const ObjectVersion*> listed_;
   RangeReply reply_;
   size_t bytes_ = 0, looks_ = 0;
+  const Instant begun_ = core_.Now();
+  bool is_late_ = false;
 };
 
 // Returns how long the messages of a write may still be on their way to another replica. A
