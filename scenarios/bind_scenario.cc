@@ -288,11 +288,11 @@ void ReadInternalLimit(const FieldReader& consensus, sim::ThresholdValues* value
   consensus.Number("internal_limit_max", 2, UINT32_MAX, &limit);
   if (limit == 0) return;
   for (const char* count :
-       {"BundledQueries", "CollectedObjects",   "CollectorProposals", "ComparerSkips",
-        "DamagedObjects", "DemotedObjects",     "DifferingObjects",   "DigestObjects",
-        "EarlyMessages",  "EntriesBehind",      "HurriedObjects",     "ListingLooks",
-        "OwnPieces",      "QueuedCopies",       "RepairsSent",        "StartedRecoveries",
-        "SweptObjects",   "TransferredObjects", "UnmarkedRows",       "VisitedTombstones"}) {
+       {"BundledQueries", "CollectedObjects", "CollectorProposals", "ComparerSkips",
+        "DamagedObjects", "DemotedObjects",   "DifferingObjects",   "DigestObjects",
+        "EarlyMessages",  "EntriesBehind",    "ExaminedRecords",    "ListingLooks",
+        "OwnPieces",      "QueuedCopies",     "RepairsSent",        "ResolvedExceptions",
+        "SweptObjects",   "ConfirmedObjects", "UnmarkedRows",       "VisitedTombstones"}) {
     values->emplace(count, limit);
   }
   for (const char* size :

@@ -55,8 +55,8 @@ struct Membership {
   // The members that have finished the state transfer after the last membership change, that is,
   // have durably copied the state of all objects whose replicas changed.
   std::vector<NodeId> taken_over;
-  // The number of objects that this replica has copied so far in the state transfer after the last
-  // membership change.
+  // The number of objects that this replica has confirmed so far in the state transfer after the
+  // last membership change.
   uint64_t objects_taken = 0;
   // The number of objects that this replica stores.
   uint64_t objects = 0;
@@ -66,6 +66,8 @@ struct Membership {
   // For each replica group that this node belongs to, its slots and those of its nodes that are
   // connected and able to vote. Only the server fills this in, for `paxosctl health`.
   std::vector<SlotGroup> voters = {};
+  // The number of objects that the state transfer has had to fetch from other replicas.
+  uint64_t objects_fetched = 0;
 };
 
 }  // namespace paxosstore

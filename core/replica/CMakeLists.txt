@@ -12,6 +12,7 @@ paxosstore_library(core_replica
     protocol/object_protocol.cc protocol/vote_recovery.cc repair/anti_entropy.cc repair/collector.cc repair/damaged_files.cc
     repair/invariants.cc repair/inventory.cc repair/recovery.cc repair/rejoining.cc repair/scrubber.cc
     ranges/page_writer.cc ranges/range_copies.cc ranges/range_copy.cc ranges/range_donor.cc
+    ranges/range_confirmation.cc ranges/range_poll.cc
     repair/digest_answers.cc repair/range_comparer.cc
     repair/value_comparer.cc requests/change_watch.cc requests/deadlines.cc requests/evaluator.cc
     requests/delegated_requests.cc requests/delegation.cc

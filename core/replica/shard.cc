@@ -110,14 +110,14 @@ Shard::Impl::Impl(ShardContext context, const ShardOptions& options)
       rows(&core, &members, &objects, &requests, &answers),
       recovery(&core, &members.generations, &objects),
       ranges(&core, &members, &objects, &elements, [this] { return recovery.IsForced(); }),
-      reconfiguration(&core, &members, &objects, &requests,
+      reconfiguration(&core, &members, &objects, &requests, &ranges,
                       {[this] { OnMembers(); },
                        [this](NodeId from, const Frame& frame) { ReceiveFrame(from, frame); },
                        [this] { return recovery.IsForced(); },
                        [this](NodeId node) { heartbeats_.Poll(node); }}),
       heartbeats_(&core, &members),
       rejoining_(&core, &members, &objects, &heartbeats_, [this] { inventory_.Continue(); }),
-      inventory_(&core, &members, &objects, &recovery),
+      inventory_(&core, &members, &objects, &recovery, &ranges),
       damaged_(&core, &members, &objects),
       anti_entropy_(&core, &members, &objects, &elements, &recovery, &ranges, &inventory_,
                     &damaged_),
@@ -472,8 +472,7 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
     void operator()(const RangeReply& m) const { shard->ranges.Receive(from, m); }
     void operator()(const ListQuery& m) const { shard->inventory_.Receive(from, m); }
     void operator()(const ListReply& m) const {
-      if (shard->ranges.Receive(from, m)) return;
-      if (!shard->inventory_.Receive(m)) shard->requests.listing.Receive(from, m);
+      if (!shard->ranges.Receive(from, m)) shard->requests.listing.Receive(from, m);
     }
     void operator()(const ElementsQuery& m) const { shard->elements.donor.Receive(from, m); }
     void operator()(const ElementsReply& m) const { shard->elements.copier.Receive(from, m); }

@@ -21,6 +21,7 @@ void Reconfiguration::CheckInvariants() const {
 void StateTransfer::CheckInvariants() const {
   CHECK_LE(done_in_, members_->generations->taken_over);
   CHECK_LE(done_in_, members_->configuration.id);
+  if (ranges_.has_value()) ranges_->CheckInvariants();
 }
 
 void MovedSlotCleaner::CheckInvariants() const {

@@ -25,13 +25,13 @@ constexpr Duration kTellAgainAfter = Milliseconds(5);
 }  // namespace
 
 Reconfiguration::Reconfiguration(ShardCore* core, Members* members, Objects* objects,
-                                 Requests* requests, Hooks hooks)
+                                 Requests* requests, RangeCopies* copies, Hooks hooks)
     : core_(core),
       members_(members),
       objects_(objects),
       requests_(requests),
       hooks_(std::move(hooks)),
-      state_transfer_(core, members, objects, requests,
+      state_transfer_(core, members, objects, requests, copies,
                       [this] {
                         NotifyAll();
                         RemoveMovedSlots();
@@ -71,6 +71,7 @@ Membership Reconfiguration::membership() const {
       told.taken_over.push_back(node);
   }
   told.keepers = KeepersOf(*core_->seam.placement, core_->seam.shard, now);
+  told.objects_fetched = state_transfer_.objects_fetched();
   return told;
 }
 

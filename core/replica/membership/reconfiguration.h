@@ -59,7 +59,7 @@ class Reconfiguration final : public ObjectListener {
     std::function<void(NodeId)> poll;
   };
   Reconfiguration(ShardCore* core, Members* members, Objects* objects, Requests* requests,
-                  Hooks hooks);
+                  RangeCopies* copies, Hooks hooks);
 
   // Starts announcing the configuration. A member also resumes an unfinished state transfer; any
   // other node durably assigns an id to its empty disk. Call it once, when the shard starts.

@@ -45,7 +45,7 @@ class PageBuilder {
   RangeReply Build() {
     for (uint32_t index = 0; index < query_.ranges.size() && (index == 0 || !IsFull()); ++index)
       Cover(index);
-    if (store_.counts().defaults > 0) AddInherited();
+    if (TRIGGER(store_.counts().defaults > 0, kRangeHidesRemoval)) AddInherited();
     Spend(kElementCopyCost, looks_ + listed_.size());
     Spend(kByteCost, bytes_);
     return std::move(reply_);
@@ -93,8 +93,8 @@ class PageBuilder {
   }
 
   bool IsUnsettled(const Summary& stored, EntryId version) const {
-    const bool has_vote = stored.voted && version == stored.chosen;
-    const bool has_promise = stored.pending && !stored.voted;
+    const bool has_vote = TRIGGER(stored.voted && version == stored.chosen, kRangeHidesVote);
+    const bool has_promise = TRIGGER(stored.pending && !stored.voted, kRangeHidesPromise);
     return query_.confirms && (has_vote || has_promise || stored.recovering);
   }
 

@@ -25,11 +25,9 @@ void Rejoining::CheckInvariants() const {
 }
 
 void Inventory::CheckInvariants() const {
-  if (round_ == nullptr) return;
-  CHECK(round_->question == 0 || round_->open.empty());
-  CHECK(round_->question == 0 || !round_->resting);
-  CHECK(!round_->done.contains(core_->seam.self));
-  CHECK_EQ(round_->asked == core_->seam.self, members_->generations->knows_all);
+  if (!pass_.has_value()) return;
+  CHECK_EQ(has_begun_second_pass_, members_->generations->knows_all);
+  pass_->CheckInvariants();
 }
 
 void Recovery::CheckInvariants() const {

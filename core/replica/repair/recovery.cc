@@ -5,6 +5,7 @@
 #include "core/base/check.h"
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
+#include "core/base/sometimes.h"
 #include "core/paxoslog/default_object.h"
 
 namespace paxosstore {
@@ -30,6 +31,31 @@ void Recovery::CheckAgain(Object& object) {
   const DecisionScope scope(object.name);
   ProtocolStep step;
   if (object.protocol.TrustIfWitnessed(IsForced(), step)) End(object, std::move(step));
+}
+
+bool Recovery::EndUnopposed(const std::string& name) {
+  StoreHandle handle;
+  const StoredRow stored = core_->seam.store->FindRow(name, &handle);
+  if (!stored.recovering) return true;
+  if (stored.chosen == EntryId()) return false;
+  SOMETIMES(kRecoveryEndedByRange);
+  DECISION(name, "may vote after entry {}: the other replicas have confirmed its range",
+           stored.chosen);
+  if (Object* const object = objects_->Find(name)) {
+    const DecisionScope scope(object->name);
+    ProtocolStep step;
+    object->protocol.Trust(step);
+    End(*object, std::move(step));
+    return true;
+  }
+  // An empty promise clears the record's flag, as in ObjectLog::Trust.
+  EntryRecord record;
+  record.object = name;
+  record.entry = stored.chosen.Next();
+  record.handle = &handle;
+  if (core_->seam.observer != nullptr) core_->seam.observer->OnState(name, record.entry, {});
+  core_->seam.store->Write(record, Done());
+  return true;
 }
 
 void Recovery::End(Object& object, ProtocolStep step) {

@@ -27,6 +27,10 @@ class Recovery {
   // now allow that, because an entry that they showed as pending has been chosen. Asking again
   // would not help: under continuous writes, new replies would always name a later entry.
   void CheckAgain(Object& object);
+  // Lets this replica vote on a recorded object again, without loading it. Returns false, and does
+  // nothing, if the object has no chosen entry here. REQUIRES: since this replica has rejoined, all
+  // others have reported no newer version, promise or vote, and a quorum of them has intact votes.
+  bool EndUnopposed(const std::string& name);
 
   // Forces recovery of the object from the state that the replicas have left, accepting a possible
   // loss of data. Returns false if this replica has no forgotten votes on it.

@@ -35,7 +35,7 @@ void ClaimBook::CountBy(NodeId node, const Configuration& configuration) {
   NodeClaims& claims = Of(node);
   claims.counts_by = configuration.id;
   claims.newest_known = std::max(claims.newest_known, configuration.id);
-  claims.listed_by.reset();
+  claims.listed = {};
 }
 
 std::vector<MembersTrack> ClaimBook::HistoriesUpTo(ConfigurationId last,
@@ -54,6 +54,7 @@ std::vector<MembersTrack> ClaimBook::HistoriesUpTo(ConfigurationId last,
       const SlotGroup* const group = FindGroup(groups, slot);
       CHECK_MSG(group != nullptr, "slot " + std::to_string(slot) + " has no replicas");
       history.Add(group->nodes, group->handover);
+      history.slots = {slot, std::min(history.slots.last, group->slots.last)};
     }
   }
   return histories;

@@ -21,6 +21,7 @@
 #include "core/paxoslog/generations.h"
 #include "sim/store/library.h"
 #include "sim/store/oracles/ledger.h"
+#include "sim/store/oracles/listed_places.h"
 
 namespace paxosstore::sim {
 
@@ -96,9 +97,9 @@ struct NodeClaims {
   // True if, since its store was opened, the replica has learnt an entry while its disk counted as
   // empty.
   bool has_learnt_while_empty = false;
-  // The nodes that have sent this replica the last page of their list of objects, since its store
-  // was opened or its configuration last changed.
-  NodeMask listed_by;
+  // What the other replicas have listed for this one, since its store was opened or its
+  // configuration last changed.
+  ListedPlaces listed;
   // The nodes that have ever sent this replica a heartbeat which says that the sender votes.
   NodeMask told_voting_by;
 };

@@ -116,6 +116,8 @@ struct MembersTrack {
   // away and the one that gets it). The list is empty if the configuration has no joint quorum.
   std::vector<std::vector<NodeId>> handovers = {};
   ShardId shard = {};
+  // The slots that have this history. Only ClaimBook::HistoriesUpTo sets them.
+  Slots slots = {};
 
   const std::vector<NodeId>& newest() const { return configurations.back(); }
   void Add(std::vector<NodeId> holders, std::vector<NodeId> handover);

@@ -244,7 +244,7 @@ void ObservedReplica::RecordOpened(const Generations& generations) {
   claims().generations = generations;
   claims().has_rejoined = generations.announced;
   claims().has_learnt_while_empty = false;
-  claims().listed_by.reset();
+  claims().listed = {};
   for (ObjectClaims& object : book_.objects()) {
     if (claims().may_have_forgotten) ForgetShown(node_, object);
     ReplicaClaims& replica = object.replicas[node_];
@@ -344,9 +344,9 @@ void ObservedReplica::OnSend(NodeId to, const Message& message) {
     for (const ReadQuery& query : bundle->queries) answers(Unchanged(query));
   } else if (const auto* beat = std::get_if<Heartbeat>(&body)) {
     if (beat->votes) book_.Of(to).told_voting_by.set(IndexOf(node_));
-  } else if (const auto* list = std::get_if<ListReply>(&body)) {
-    if (list->finished) book_.Of(to).listed_by.set(IndexOf(node_));
   }
+  claims().listed.OnSent(message);
+  book_.Of(to).listed.OnSentBy(node_, message);
   oracles_.Notify<&Oracle::OnSend>(Hop{node_, shard_, to}, message);
   if (const auto* notice = std::get_if<MembersNotice>(&body); notice && notice->taken_over)
     claims().taken_over = std::max(claims().taken_over, notice->configuration.id);

@@ -73,7 +73,7 @@ class CompleteRepair final : public Oracle {
     const NodeClaims& claims = self.claims();
     for (const MembersTrack& members : self.book().HistoriesUpTo(claims.counts_by)) {
       if (!IsHolder(members, claims.counts_by, self.node())) continue;
-      if (HasQuorum(members, claims.counts_by, claims.listed_by)) continue;
+      if (claims.listed.HaveQuorum(members, claims.counts_by)) continue;
       Fail(self, "claims to know all objects, but no quorum has listed them");
     }
   }

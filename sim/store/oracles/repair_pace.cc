@@ -4,13 +4,12 @@
 // 1. Each step of anti-entropy reaches another member of every group of the replica.
 // 2. While a replica fetches all objects at `inventory_rate`, anti-entropy does not speed up and
 //    overtake that fetch.
-// 3. A state transfer obeys `inventory_rate`, unless it has to catch up with new keys.
+// 3. A state transfer fetches objects no faster than `inventory_rate`.
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
-#include "core/base/threshold.h"
 #include "core/replica/context/shard_options.h"
 #include "core/replica/context/shard_stats.h"
 #include "sim/store/oracles/fault_free.h"
@@ -18,9 +17,6 @@
 
 namespace paxosstore::sim {
 namespace {
-
-// A listing of up to this many objects fits into one page.
-constexpr size_t kSmallStepObjects = 32;
 
 class RepairPaceRules final : public Oracle {
  public:
@@ -35,14 +31,9 @@ class RepairPaceRules final : public Oracle {
   }
 
   void OnTakenOver(ObservedReplica& self, ConfigurationId) override {
-    // A transfer sees new keys only from one page of its listing to the next.
-    const bool has_pages = self.book().ledger().objects().size() > kSmallStepObjects ||
-                           IS_LOWERED(kListedNames) || IS_LOWERED(kListedBytes) ||
-                           IS_LOWERED(kListingLooks);
-    if (self.shard() == nullptr ||
-        !tally("state transfer").JudgedUnless(has_pages, "the transfer may chase new keys"))
-      return;
-    const auto objects = static_cast<int64_t>(self.shard()->membership().objects_taken);
+    if (self.shard() == nullptr) return;
+    tally("state transfer").Judged();
+    const auto objects = static_cast<int64_t>(self.shard()->membership().objects_fetched);
     const Duration took = Now() - replicas_[{self.node(), self.shard_id()}].members_since;
     // The factor allows for a fast clock.
     if (took * 2 < Seconds(1) * objects / std::max(settings_.inventory_rate, 1u))

@@ -74,9 +74,8 @@ class SafeChanges final : public Oracle {
       const std::string missing = FindMissing(self, object, LastChange(track.members, now));
       if (!missing.empty()) fail("its disk lacks " + missing + " of " + track.name);
     }
-    const NodeMask listed = NodeMask(self.claims().listed_by).set(IndexOf(self.node()));
     for (const MembersTrack& members : self.book().HistoriesUpTo(now)) {
-      if (is_due(members) && !HasQuorum(members, now, listed))
+      if (is_due(members) && !self.claims().listed.HaveQuorum(members, now, self.node()))
         fail("no quorum has listed its objects");
     }
   }

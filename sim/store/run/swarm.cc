@@ -81,7 +81,7 @@ void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
     shard.inventory_rate = 20;
     const uint64_t step = 2u << random.Below(2);
     for (const char* name :
-         {"ListingLooks", "StartedRecoveries", "TransferredObjects", "HurriedObjects"})
+         {"ListingLooks", "ResolvedExceptions", "ConfirmedObjects", "ExaminedRecords"})
       scenario->thresholds[name] = step;
     return;
   }

@@ -22,6 +22,10 @@ Milestone MilestoneOf(const Message& message) {
   if (std::holds_alternative<RejoinReply>(body)) return milestones::kAnswersRejoin;
   if (std::holds_alternative<ListQuery>(body)) return milestones::kAsksForList;
   if (std::holds_alternative<ListReply>(body)) return milestones::kGivesList;
+  if (const auto* query = std::get_if<RangeQuery>(&body); query != nullptr && query->confirms)
+    return milestones::kAsksForList;
+  if (const auto* page = std::get_if<RangeReply>(&body); page != nullptr && !page->entries.empty())
+    return milestones::kGivesList;
   if (std::holds_alternative<VersionDigest>(body)) return milestones::kComparesVersions;
   return Milestone();
 }

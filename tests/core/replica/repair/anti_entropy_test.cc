@@ -57,7 +57,7 @@ struct ComparingReplica : LoneReplica {
   ObjectElements elements{&core, &members, &objects};
   Recovery recovery{&core, &members.generations, &objects};
   RangeCopies ranges{&core, &members, &objects, &elements};
-  Inventory inventory{&core, &members, &objects, &recovery};
+  Inventory inventory{&core, &members, &objects, &recovery, &ranges};
   DamagedFiles damaged{&core, &members, &objects};
   AntiEntropy anti_entropy{&core,     &members, &objects,   &elements,
                            &recovery, &ranges,  &inventory, &damaged};

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/replica/context/shard_options.h"
+#include "core/replica/elements/object_elements.h"
 #include "core/replica/objects/object_names.h"
 #include "tests/core/replica/lone_replica.h"
 
@@ -10,8 +11,6 @@ namespace paxosstore {
 namespace {
 
 bool Any(std::string_view) { return true; }
-
-using ListQueries = std::vector<std::pair<NodeId, ListQuery>>;
 
 // Has lost its disk, and the others know. It does not know which objects there are.
 struct ListingReplica : LoneReplica {
@@ -22,14 +21,35 @@ struct ListingReplica : LoneReplica {
 
   void OnRecovered(Object& object) override { inventory.OnRecovered(object); }
 
-  // `query` is answered with these names.
-  void List(const ListQuery& query, std::vector<std::string> names, bool finished) {
-    EXPECT_TRUE(inventory.Receive(ListReply{query.round, std::move(names), finished, ""}));
-    Run(Nanoseconds(1));
+  // Returns the only query about ranges that was sent, which must have gone to `donor`.
+  RangeQuery TakeQuery(NodeId donor) {
+    Run(Microseconds(1));
+    const auto asked = network.Take<RangeQuery>();
+    CHECK_EQ(asked.size(), 1u);
+    EXPECT_EQ(asked[0].first, donor);
+    return asked[0].second;
+  }
+  // The donor has nothing newer up to the place `end`, and names `unsettled` as exceptions.
+  void Confirm(NodeId donor, std::vector<std::string> unsettled = {}, uint32_t end = 0) {
+    const RangeQuery query = TakeQuery(donor);
+    if (end == 0) end = query.ranges.back().places.end;
+    copies.Receive(donor,
+                   RangeReply{query.round, end, {}, {}, std::move(unsettled), /*knows_all=*/true});
+    Run(Microseconds(1));
+  }
+  std::vector<std::pair<NodeId, ReadQuery>> TakeReads() {
+    std::vector<std::pair<NodeId, ReadQuery>> reads;
+    for (const auto& [to, message] : network.TakeAll()) {
+      if (const auto* one = std::get_if<ReadQuery>(&message->body)) reads.emplace_back(to, *one);
+      if (const auto* bundle = std::get_if<ReadBundle>(&message->body)) {
+        for (const ReadQuery& one : bundle->queries) reads.emplace_back(to, one);
+      }
+    }
+    return reads;
   }
   // Both others answer what was asked about these objects: nothing was decided.
   void Recover(const std::set<std::string>& names) {
-    for (const auto& [to, query] : network.Take<ReadQuery>()) {
+    for (const auto& [to, query] : TakeReads()) {
       if (!names.contains(query.object)) continue;
       ReadReply reply;
       reply.object = query.object;
@@ -40,22 +60,17 @@ struct ListingReplica : LoneReplica {
   bool knows_all() const { return members.generations->knows_all; }
 
   Recovery recovery{&core, &members.generations, &objects};
-  Inventory inventory{&core, &members, &objects, &recovery};
+  ObjectElements elements{&core, &members, &objects};
+  RangeCopies copies{&core, &members, &objects, &elements};
+  Inventory inventory{&core, &members, &objects, &recovery, &copies};
 };
 
 TEST(Inventory, EndsWhenEnoughOthersHaveNamedAllTheirObjects) {
   ListingReplica replica;
   replica.inventory.Continue();
-  ListQueries asked = replica.network.Take<ListQuery>();
-  ASSERT_EQ(asked.size(), 1u);
-  EXPECT_EQ(asked[0].first, n2);
-  replica.List(asked[0].second, {}, /*finished=*/true);
-  EXPECT_FALSE(replica.knows_all()) << "n1 and n3 may have decided on something without n2";
-
-  asked = replica.network.Take<ListQuery>();
-  ASSERT_EQ(asked.size(), 1u);
-  EXPECT_EQ(asked[0].first, n3);
-  replica.List(asked[0].second, {}, /*finished=*/true);
+  replica.Confirm(n2);
+  ASSERT_FALSE(replica.knows_all()) << "n1 and n3 may have decided on something without n2";
+  replica.Confirm(n3);
   EXPECT_TRUE(replica.knows_all());
   replica.Sync();
   EXPECT_TRUE(replica.store().generations().knows_all);
@@ -64,12 +79,10 @@ TEST(Inventory, EndsWhenEnoughOthersHaveNamedAllTheirObjects) {
 TEST(Inventory, EndsOnlyWhenWhatItHasLearntIsDurable) {
   ListingReplica replica;
   replica.inventory.Continue();
-  replica.List(replica.network.Take<ListQuery>().at(0).second, {}, /*finished=*/true);
-  const ListQuery last = replica.network.Take<ListQuery>().at(0).second;
-  auto value = std::make_shared<Value>();
-  value->id = {n2, Incarnation(1), 1};
-  replica.Learn("k", 1, value);
-  replica.List(last, {}, /*finished=*/true);
+  replica.Confirm(n2);
+  const Object& object = replica.Learn("k", 1, storage::MakeValue(1, "v"));
+  replica.Confirm(n3);
+  EXPECT_FALSE(object.log().recovering());
   EXPECT_FALSE(replica.knows_all()) << "a crash would leave no trace of k";
   replica.Sync();
   EXPECT_TRUE(replica.knows_all());
@@ -79,9 +92,9 @@ TEST(Inventory, AtItsEndObjectsThatNobodyHasAreVotedOn) {
   ListingReplica replica;
   const Object& asked_about = *replica.objects.Get("k");
   replica.inventory.Continue();
-  for (int lists = 0; lists < 2; ++lists) {
+  for (const NodeId donor : {n2, n3}) {
     EXPECT_TRUE(asked_about.log().recovering());
-    replica.List(replica.network.Take<ListQuery>().at(0).second, {}, /*finished=*/true);
+    replica.Confirm(donor);
   }
   EXPECT_FALSE(asked_about.log().recovering());
 }
@@ -89,17 +102,16 @@ TEST(Inventory, AtItsEndObjectsThatNobodyHasAreVotedOn) {
 TEST(Inventory, GoesOnWhenTheNamedObjectsAreRecovered) {
   ListingReplica replica;
   replica.inventory.Continue();
-  const ListQuery query = replica.network.Take<ListQuery>().at(0).second;
-  replica.List(query, {"a", "b"}, /*finished=*/false);
-  replica.Run(Milliseconds(1));
+  replica.Confirm(n2, {"a"});
+  replica.Confirm(n3, {"b"});
   replica.Recover({"a"});
-  EXPECT_TRUE(replica.network.Take<ListQuery>().empty());
-  replica.Run(Seconds(1));  // b is asked for again
+  replica.Run(Seconds(10));
+  EXPECT_FALSE(replica.knows_all());
+  replica.inventory.Continue();  // The recovery of b has paused by now.
+  replica.Run(Milliseconds(100));
   replica.Recover({"b"});
-  const ListQueries next = replica.network.Take<ListQuery>();
-  ASSERT_EQ(next.size(), 1u);
-  EXPECT_EQ(next[0].first, n2);
-  EXPECT_EQ(next[0].second.after, "b");
+  replica.Sync();
+  EXPECT_TRUE(replica.knows_all());
 }
 
 TEST(Inventory, LeavesTimeForClientsBetweenItsQuestions) {
@@ -107,54 +119,48 @@ TEST(Inventory, LeavesTimeForClientsBetweenItsQuestions) {
   options.inventory_rate = 10;
   ListingReplica replica(options);
   replica.inventory.Continue();
-  const ListQuery query = replica.network.Take<ListQuery>().at(0).second;
-  replica.List(query, {"a", "b"}, /*finished=*/false);
+  replica.Confirm(n2, {"a", "b"}, kObjectPlaces - kPlacesOfSlot);
+  replica.Confirm(n3);
   replica.Recover({"a", "b"});
   replica.Run(Milliseconds(199));
   replica.inventory.Continue();
-  EXPECT_TRUE(replica.network.Take<ListQuery>().empty());
+  EXPECT_TRUE(replica.network.Take<RangeQuery>().empty());
   replica.Run(Milliseconds(1));
-  EXPECT_EQ(replica.network.Take<ListQuery>().size(), 1u);
+  EXPECT_EQ(replica.TakeQuery(n3).ranges.at(0).places.begin, kObjectPlaces - kPlacesOfSlot);
 }
 
-TEST(Inventory, DoesNotAskForAWholePageAtOnce) {
-  constexpr size_t kNamed = 150;
-  ShardOptions options;
-  options.inventory_rate = 1000;
-  ListingReplica replica(options);
-  replica.inventory.Continue();
-  const ListQuery query = replica.network.Take<ListQuery>().at(0).second;
+TEST(Inventory, DoesNotAskForAllExceptionsAtOnce) {
+  ListingReplica replica;
   std::vector<std::string> names;
-  for (size_t i = 0; i < kNamed; ++i) names.push_back(std::to_string(1000 + i));
-  replica.List(query, names, /*finished=*/false);
-  std::set<std::string> asked;
-  size_t turns = 0;
-  for (; asked.size() < kNamed && turns < 5; ++turns) {
-    const size_t before = asked.size();
-    for (const auto& sent : replica.network.TakeAll()) {
-      if (const auto* one = std::get_if<ReadQuery>(&sent.message->body)) asked.insert(one->object);
-      if (const auto* bundle = std::get_if<ReadBundle>(&sent.message->body)) {
-        for (const ReadQuery& one : bundle->queries) asked.insert(one.object);
-      }
-    }
-    EXPECT_LE(asked.size() - before, 64u) << "clients of the others wait behind the questions";
-    replica.Run(Milliseconds(64));
-  }
-  EXPECT_EQ(asked.size(), kNamed);
+  for (int i = 0; i < 150; ++i) names.push_back(std::to_string(i));
+  replica.inventory.Continue();
+  replica.Confirm(n2, names);
+  replica.Confirm(n3);
+  const size_t asked = replica.TakeReads().size() / 2;
+  EXPECT_GT(asked, 0u);
+  EXPECT_LE(asked, 64u) << "clients of the others wait behind the questions";
 }
 
 TEST(Inventory, WhoDoesNotAnswerIsLeftForAnother) {
   ListingReplica replica;
   replica.inventory.Continue();
-  const ListQuery first = replica.network.Take<ListQuery>().at(0).second;
-  replica.inventory.Continue();
-  EXPECT_TRUE(replica.network.TakeAll().empty()) << "n2 still has time";
+  replica.TakeQuery(n2);
   replica.Run(replica.core.options.anti_entropy_every);
+  std::set<NodeId> asked;
+  for (const auto& [to, query] : replica.network.Take<RangeQuery>()) asked.insert(to);
+  EXPECT_EQ(asked, (std::set{n2, n3}));
+}
+
+TEST(Inventory, DiscardsTheReportOfADonorThatHasLostDataSince) {
+  ListingReplica replica;
   replica.inventory.Continue();
-  const ListQueries asked = replica.network.Take<ListQuery>();
-  ASSERT_EQ(asked.size(), 1u);
-  EXPECT_EQ(asked[0].first, n3);
-  EXPECT_FALSE(replica.inventory.Receive(ListReply{first.round, {}, true, ""})) << "too late";
+  replica.Confirm(n2);
+  replica.members.generations.LearnGeneration(n2, Generation(1));
+  replica.Confirm(n3);
+  EXPECT_FALSE(replica.knows_all());
+  replica.Confirm(n3);
+  replica.Confirm(n2);
+  EXPECT_TRUE(replica.knows_all());
 }
 
 TEST(Inventory, WhoDoesNotKnowAllObjectsNamesNone) {

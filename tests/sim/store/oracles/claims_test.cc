@@ -34,7 +34,14 @@ class ClaimsTest : public testing::Test {
   void Answer(NodeId from, NodeId to, uint64_t version, SentState pending = {}) {
     Send(from, to, ReadReply{"k", 0, EntryId(version), std::move(pending), false, std::nullopt});
   }
-  void EndList(NodeId from, NodeId to) { Send(from, to, ListReply{0, {}, /*finished=*/true, ""}); }
+  void EndList(NodeId from, NodeId to) {
+    RangeQuery query;
+    query.round = 1;
+    query.ranges = {{Places(), 0}};
+    query.confirms = true;
+    Send(to, from, query);
+    Send(from, to, RangeReply{1, kObjectPlaces, {}, {}, {}, /*knows_all=*/true});
+  }
   void ReadAlone(const char* object) {
     cluster_[n1].OnReadBegun(object, ++reads_);
     cluster_[n1].OnReadEnded(object, EntryId());

@@ -51,7 +51,7 @@ class EndPhases : public testing::Test {
   void MakeInventoriesSlow() {
     shard_.inventory_rate = 20;
     for (const char* name :
-         {"ListingLooks", "StartedRecoveries", "TransferredObjects", "HurriedObjects"})
+         {"ListingLooks", "ResolvedExceptions", "ConfirmedObjects", "ExaminedRecords"})
       scenario_.thresholds[name] = 2;
   }
 
@@ -167,7 +167,7 @@ TEST_F(EndPhases, AWrongElementIsReplaced) {
 TEST_F(EndPhases, ALostDiskIsRestoredWhileKeysAreCreated) {
   MakeInventoriesSlow();
   DamageWhileKeysAreCreated(RepairSpec::Damage::kLostDisk);
-  ExpectFailsOnlyWith("InventoryChasesNewKeys");
+  EXPECT_EQ(FirstFailure(ShortOrNightly(1, 4)), "");
 }
 
 TEST_F(EndPhases, AFailoverTakesTwoRoundTrips) {
@@ -189,7 +189,7 @@ TEST_F(EndPhases, AChangeOfMembersEndsWhileKeysAreCreated) {
   scenario_.world.initial_members = 3;
   MakeInventoriesSlow();
   DamageWhileKeysAreCreated(RepairSpec::Damage::kMemberChange);
-  ExpectFailsOnlyWith("TakeoverChasesNewKeys");
+  EXPECT_EQ(FirstFailure(ShortOrNightly(1, 4)), "");
 }
 
 }  // namespace

@@ -401,7 +401,6 @@ INSTANTIATE_TEST_SUITE_P(
     testing::ValuesIn<PlantedBugCase>({
         {"kChangeBeforeTakeover", "Members.DataOutlivesAllFounders"},
         {"kTakeoverEndsEarly", "Members.DataOutlivesAllFounders"},
-        {"kTakeoverChasesNewKeys", "Members.TakeOverWhileNewKeysComeFasterThanItsRate"},
         {"kFirstEntryOwnedAnew", "Members.TheRightToTheFirstEntryEndsWithTheFirstChange"},
         {"kOlderConfigurationHeard", "Members.NobodyAnswersAReplicaThatCountsByEarlierOnes"},
         {"kConfigurationNotSynced", "Members.CountOnlyOnceTheyAreDurable"},

@@ -92,6 +92,48 @@ TEST(Repair, ServesALargeObjectWhileItIsCopied) {
   EXPECT_TRUE(cluster.Converges());
 }
 
+TEST(Repair, AnEmptyNodeIsFilledWithoutAMessageForEachObject) {
+  constexpr uint64_t kKeys = 1000;
+  for (const NodeId empty : {n3, n4}) {
+    WorldOptions options = Cluster::Options(4, /*repair=*/true);
+    options.initial_members = 3;
+    Cluster cluster(options, 1);
+    Operator changes(&cluster);
+    for (uint64_t i = 0; i < kKeys; ++i) {
+      ASSERT_EQ(cluster.Ask(n1, "SET s" + std::to_string(i) + " v"), "OK");
+      ASSERT_EQ(cluster.Ask(n1, "HSET h" + std::to_string(i / 2) + " f" + std::to_string(i) + " v"),
+                "(integer) 1");
+    }
+    cluster.RunFor(Seconds(1));
+    uint64_t messages = 0, entries = 0;
+    cluster.set_on_message([&](const Hop&, const Message& message) {
+      if (const auto* page = std::get_if<RangeReply>(&message.body))
+        entries += page->entries.size();
+      if (const auto* reads = std::get_if<ReadBundle>(&message.body))
+        messages += reads->queries.size();
+      ++messages;
+    });
+    ReplicaHost& host = cluster.host(empty, ShardId());
+    if (empty == n4) {
+      changes.Add(n4);
+    } else {
+      cluster.Crash(n3);
+      host.WipeDisk();
+      cluster.Start(n3);
+    }
+    const auto is_filled = [&] {
+      return host.holds() && host.shard()->is_member() && host.generations().knows_all &&
+             host.shard()->has_taken_over();
+    };
+    EXPECT_TRUE(cluster.RunUntil(is_filled, Seconds(3)));
+    cluster.set_on_message(nullptr);
+    EXPECT_EQ(host.shard()->live_keys(), kKeys * 3 / 2);
+    EXPECT_EQ(host.replica().InspectElements("h7").elements.size(), 2u);
+    EXPECT_LT(entries, kKeys * 2) << "only one donor sends each entry";
+    EXPECT_LT(messages, kKeys / 3);
+  }
+}
+
 TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
     Cluster cluster(3, seed, /*repair=*/true);
@@ -133,21 +175,18 @@ TEST(Repair, TakesInTheKeysThatAreMadeMeanwhile) {
   host.WipeDisk();
   cluster.Start(n3);
   const Instant end = cluster.now() + Seconds(30);
-  int made = 999'999;  // each name comes first: the lists are past it
+  int made = 999'999;
   while (!(host.holds() && host.generations().knows_all) && cluster.now() < end)
     ASSERT_EQ(cluster.Ask(n1, "SET new" + std::to_string(made--) + " v"), "OK");
   ASSERT_TRUE(host.generations().knows_all);
   const auto left = static_cast<int64_t>(host.replica().stats().objects_recovering);
   ASSERT_GT(left, 100);
   const auto is_complete = [&] { return SaysItIsComplete(cluster, n3); };
-  const Duration at_its_rate = Seconds(1) * left / options.shard->inventory_rate;
-  EXPECT_FALSE(cluster.RunUntil(is_complete, at_its_rate / 2)) << "clients go first";
-  EXPECT_LT(host.replica().stats().objects_recovering, left * 3 / 4);
-  cluster.Restart(n3);
-  EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard->anti_entropy_every + at_its_rate * 2));
+  EXPECT_TRUE(cluster.RunUntil([&] { return host.replica().stats().objects_recovering == 0; },
+                               Milliseconds(100)));
+  EXPECT_TRUE(cluster.RunUntil(is_complete, options.shard->anti_entropy_every * 3));
 }
 
-// As with the numbers of orders, each name is the last one of the lists.
 TEST(Repair, VotesAgainWhileNewKeysComeFasterThanItChecks) {
   WorldOptions options = Cluster::Options(3, /*repair=*/true);
   options.shard->inventory_rate = 2000;
@@ -178,7 +217,6 @@ INSTANTIATE_TEST_SUITE_P(
          "Repair.AllDisksAreReplacedInTurnAsSoonAsEachNodeSaysItIsComplete"},
         {"kRecoveryNeedsAPause", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
         {"kChosenPutsOffRecovery", "Repair.EndsWhileAKeyIsWrittenWithoutABreak"},
-        {"kInventoryChasesNewKeys", "Repair.VotesAgainWhileNewKeysComeFasterThanItChecks"},
         {"kNewKeysLeftToAntiEntropy", "Repair.TakesInTheKeysThatAreMadeMeanwhile"},
     }),
     PlantedBugCases::NameOf);
