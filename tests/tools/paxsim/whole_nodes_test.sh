@@ -53,6 +53,16 @@ expect AllKeysSurviveRestoreAndRecover 0 'procedure: recover' run "$work/copies.
 expect AChangedKeyIsFound 1 "the key 'op:jobs'" run "$work/copies.textproto" --bug RestoreOmitsDeliveries
 expect ARefusedRestoreIsFound 1 'would hold more than' run "$work/copies.textproto" --seed 2 --bug RestoreHasClientLimits
 
+cat >"$work/move.textproto" <<'END'
+level: "nodes"
+repair: true
+workload { clients: 1 think: "100ms" }
+event { at: "600ms" mistake { name: "late declaration" node: 1 variant: 5 } }
+phases { faults: "1s" grace: "500ms" calm: "200ms" }
+END
+expect KeysMoveDespiteCrashes 0 'mistake: late declaration' run "$work/move.textproto"
+expect AnOldCopyIsFound 1 'is back after a key move' run "$work/move.textproto" --bug MovedKeysLeftBehind
+
 cat >"$work/tls.textproto" <<'END'
 level: "nodes"
 repair: true
