@@ -32,6 +32,10 @@ RangeConfirmation::RangeConfirmation(ShardCore* core, const Members* members, Ra
       handler_(handler),
       left_(std::move(slots)) {
   CHECK(!left_.empty());
+  for (const Slots range : left_.ranges()) {
+    const RangeSummary own = core_->seam.store->SummaryOfRange(PlacesOf(range));
+    due_at_start_ += rule_ == ConfirmationRule::kLostVotes ? own.recovering : own.objects;
+  }
   BeginRange();
 }
 
@@ -178,7 +182,6 @@ void RangeConfirmation::ResolveSome() {
   queued_.erase(first, queued_.end());
   resolving_.insert(batch.begin(), batch.end());
   for (const std::string& name : batch) {
-    // The rate limit spares objects that this replica has, so it keeps up with new keys.
     if (!core_->seam.store->SummaryOf(name).has_value()) ++fetched_;
     DECISION(name, "treats the object as an exception in slots {}", SlotSet(range_.slots));
     handler_->Resolve(name);
@@ -198,9 +201,11 @@ void RangeConfirmation::EndRange() {
   left_ = left_ - range_.slots;
   DECISION(kWholeNode, "has confirmed slots {}, and has slots {} left", confirmed_, left_);
   if (rule_ == ConfirmationRule::kNewMembers && PLANTED_BUG(kTakeoverEndsEarly)) left_ = {};
-  const uint64_t unpaced = fetched_ - paced_;
-  paced_ = fetched_;
-  core_->repair.RunAfterObjects(unpaced, Bind(&RangeConfirmation::AfterRange));
+  // The rate limit does not count the objects that clients create meanwhile, or they could keep the
+  // confirmation from ending.
+  const uint64_t counted = std::max(fetched_, std::min(objects_, fetched_ + due_at_start_));
+  core_->repair.RunAfterObjects(counted - std::exchange(paced_, counted),
+                                Bind(&RangeConfirmation::AfterRange));
 }
 
 void RangeConfirmation::AfterRange() {

@@ -98,7 +98,9 @@ class RangeConfirmation {
   Handler* const handler_;
   SlotSet left_, confirmed_;
   uint64_t objects_ = 0, fetched_ = 0;
-  // The part of `fetched_` to which ShardOptions::inventory_rate has been applied.
+  // The number of records that this replica had to confirm when it began.
+  uint64_t due_at_start_ = 0;
+  // The number of objects to which ShardOptions::inventory_rate has been applied.
   uint64_t paced_ = 0;
   uint64_t polls_ = 0;
 
