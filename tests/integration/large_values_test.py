@@ -50,10 +50,15 @@ class Resends(ThreeNodes):
 
     def test_a_value_is_not_sent_again_while_it_is_being_written(self):
         self.start('resend_after: "5ms"')
-        for _ in range(5):
-            before = self.bytes_sent()
+        # A node that is still joining the new cluster may drop a value, and then needs it again.
+        self.nodes.await_tokens()
+        for number in (3, 2, 1):
+            self.nodes.ask(number, ("SET", "k", "v"))
+        # The count is cumulative, because the slower node's copy may leave after the reply.
+        before = self.bytes_sent()
+        for writes in range(1, 6):
             self.nodes.ask(1, ("SET", "k", "x" * (10 * MIB)))
-            self.assertLess(self.bytes_sent() - before, 2.5 * 10 * MIB, "two other nodes need it")
+            self.assertLess((self.bytes_sent() - before) / (10 * MIB), 2 * writes + 0.5, "two other nodes need it")
 
 
 class LargeValues(ThreeNodes):
