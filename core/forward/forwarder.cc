@@ -440,6 +440,8 @@ void Forwarder::Receive(NodeId from, const ForwardReply& reply) {
       break;
   }
   if (!newest) return;  // a later attempt has been sent already
+  // The replica of an earlier attempt may have reported since that it is working on the request.
+  if (forwarded.asked != from && forwarded.asked != NodeId()) return;
   context_.executor->Cancel(forwarded.timer);
   const bool has_moved = forwarded.among != context_.route->members.id;
   if (!reply.ticket.has_value() || forwarded.asked != from || has_moved)
@@ -458,11 +460,14 @@ void Forwarder::OnAtWork(uint64_t number, NodeId replica) {
   if (forwarded.writes) return forwarded.OnProgress(context_.clock->Now(), request_timeout_);
   if (!forwarded.had_setback) forwarded.begun = context_.clock->Now();
   detector_.OnServed(replica, forwarded.service(), context_.clock->Now());
-  forwarded.position = static_cast<size_t>(place - forwarded.order.begin());
+  forwarded.position = static_cast<size_t>(place - forwarded.order.begin()) + 1;
   forwarded.asked = replica;
   context_.executor->Cancel(forwarded.timer);
-  forwarded.timer = context_.executor->After(std::min(kWhileAtWork, request_timeout_ / 4),
-                                             [this, number] { Ask(number); });
+  forwarded.timer =
+      context_.executor->After(std::min(kWhileAtWork, request_timeout_ / 4), [this, number] {
+        --forwarded_.at(number).position;  // The same replica is asked again.
+        Ask(number);
+      });
 }
 
 // While the answer to a request is being fetched, no other replica is asked.

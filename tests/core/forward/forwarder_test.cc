@@ -253,6 +253,32 @@ TEST_F(ForwarderTest, ALongReadThatFailsAgainAndAgainEnds) {
   }
 }
 
+TEST_F(ForwarderTest, ALongReadThatIsRefusedGoesToEachReplicaOnce) {
+  Ask({"HVALS", "k"});
+  std::set<NodeId> asked;
+  for (int i = 0; i < 3; ++i) {
+    ASSERT_EQ(network_.asked.size(), 1u);
+    const Question question = Next();
+    asked.insert(question.first);
+    network_.Answer(question, {}, /*at_work=*/true);
+    network_.Answer(question, Refused());
+  }
+  EXPECT_EQ(asked.size(), 3u);
+  EXPECT_EQ(answer_.value().outcome, Outcome::kRefused);
+}
+
+TEST_F(ForwarderTest, ARefusalDoesNotEndTheWaitForAnotherReplicaThatIsAtWork) {
+  Ask({"HVALS", "k"});
+  const Question slow = Next();
+  Run(Milliseconds(300));
+  const Question second = Next();
+  network_.Answer(slow, {}, /*at_work=*/true);
+  network_.Answer(second, Refused());
+  EXPECT_TRUE(network_.asked.empty());
+  network_.Answer(slow, Done(1));
+  EXPECT_EQ(answer_.value().outcome, Outcome::kOk);
+}
+
 TEST_F(ForwarderTest, DoesNotRepeatWhatIsStillOnItsWay) {
   Ask({"SET", "k", std::string(10 << 20, 'v')});
   Next();
