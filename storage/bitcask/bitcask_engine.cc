@@ -65,7 +65,10 @@ void BitcaskEngine::Start() {
   });
 }
 
-void BitcaskEngine::SetShortOfRoom(bool is_short) { merger_.SetShortOfRoom(is_short); }
+void BitcaskEngine::SetShortOfRoom(bool is_short) {
+  merger_.SetShortOfRoom(is_short);
+  if (!is_short) writer_.OnRoom();
+}
 
 // --- Changing ---
 

@@ -151,7 +151,7 @@ bool GroupWriter::AwaitRoom(const absl::Status& written, void (GroupWriter::*aga
   if (!absl::IsResourceExhausted(written) || PLANTED_BUG(kFullDiskEndsEngine)) return false;
   SOMETIMES(kEngineAwaitedRoom);
   DECISION(kWholeNode, "waits for disk space for the engine's log: {}", written);
-  executor_->After(options_.retry_after, alive_.Guard([this, again] { (this->*again)(); }));
+  room_wait_.Begin(options_.retry_after, [this, again] { (this->*again)(); });
   return true;
 }
 

@@ -22,6 +22,7 @@
 #include "core/runtime/runtime.h"
 #include "storage/engine_log/group.h"
 #include "storage/engine_log/segments.h"
+#include "storage/log/room_wait.h"
 
 namespace paxosstore::storage::engine_log {
 
@@ -73,6 +74,8 @@ class GroupWriter {
   void Added();
   // Makes everything added so far durable now. `durable` may be empty.
   void Flush(Done durable);
+  // Retries a write that has found the disk full. Call this when the disk has space again.
+  void OnRoom() { room_wait_.End(); }
   // When this group is durable, everything added so far is durable.
   GroupNumber last_added() const { return queue_.last_added(); }
   GroupNumber durable() const { return durable_; }
@@ -113,6 +116,7 @@ class GroupWriter {
   SegmentNumber last_;  // the segment of the last durable group
   bool timer_armed_ = false;
   std::deque<std::pair<GroupNumber, Done>> waiters_;
+  RoomWait room_wait_{executor_};
   Alive alive_;
 };
 

@@ -106,10 +106,10 @@ void Flusher::Retry() {
   jobs_.clear();
   flushed_.clear();
   core_->RemoveReleased();
-  core_->executor->After(core_->options.retry_after, alive_.Guard([this] {
+  room_wait_.Begin(core_->options.retry_after, [this] {
     running_ = false;
     Start();
-  }));
+  });
 }
 
 // --- 3. and 4. Syncing ---

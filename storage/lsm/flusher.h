@@ -19,6 +19,7 @@
 #include "absl/functional/any_invocable.h"
 #include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
+#include "storage/log/room_wait.h"
 #include "storage/lsm/core.h"
 #include "storage/lsm/merge_job.h"
 
@@ -34,6 +35,8 @@ class Flusher {
   void Flush(Done durable);
   // Begins if there is work, but not inside the call.
   void StartSoon();
+  // Retries a write that has found the disk full. Call this when the disk has space again.
+  void OnRoom() { room_wait_.End(); }
   // Gives the latched error to all waiters.
   void FailWaiters();
 
@@ -79,6 +82,7 @@ class Flusher {
   std::deque<Flushed> flushed_;  // not a vector, because a growing vector would block the executor
   std::deque<Installed> telling_;
   std::unique_ptr<TableSync> sync_;
+  RoomWait room_wait_{core_->executor};
   Alive alive_;
 };
 

@@ -145,7 +145,11 @@ void LsmEngine::SetShortOfRoom(bool is_short) {
   lsm::Core& core = impl_->core;
   core.short_of_room = is_short;
   core.cleared_since |= is_short;
-  if (!is_short) core.emptied.clear();
+  if (!is_short) {
+    core.emptied.clear();
+    core.manifest.OnRoom();
+    impl_->flusher.OnRoom();
+  }
   impl_->FlushDeletions();
   impl_->compactor.StartSoon();
 }

@@ -33,7 +33,7 @@ void Manifest::Pump() {
 
 void Manifest::PumpLater() {
   busy_ = false;
-  executor_->After(options_.retry_after, alive_.Guard([this] { Pump(); }));
+  room_wait_.Begin(options_.retry_after, [this] { Pump(); });
 }
 
 void Manifest::Fail(const absl::Status& error) {

@@ -14,6 +14,7 @@
 
 #include "core/runtime/runtime.h"
 #include "storage/log/alive.h"
+#include "storage/log/room_wait.h"
 #include "storage/lsm/io_counters.h"
 #include "storage/lsm/manifest_format.h"
 #include "storage/lsm/options.h"
@@ -29,6 +30,8 @@ class Manifest {
   void Adopt(const ParsedManifest& recovered);
   // `durable` runs when the edit is durable, in the order of the calls, never inside the call.
   void Append(VersionEdit edit, Done durable);
+  // Retries a write that has found the disk full. Call this when the disk has space again.
+  void OnRoom() { room_wait_.End(); }
   // The result of the durable edits.
   const TableSet& tables() const { return tables_; }
   uint64_t file_bytes() const { return file_bytes_[0] + file_bytes_[1]; }
@@ -63,6 +66,7 @@ class Manifest {
   std::array<uint64_t, kManifestCopies> file_bytes_ = {};
   uint64_t whole_bytes_ = 0;  // size of a copy when it was last written as a whole
   uint32_t syncs_left_ = 0;
+  RoomWait room_wait_{executor_};
   Alive alive_;
 };
 

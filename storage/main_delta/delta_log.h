@@ -37,6 +37,7 @@ class DeltaLog {
   Lsn Append(const LogRecord& record);
   // `durable` runs when everything appended so far is durable.
   void Flush(Done durable) { writer_.Flush(std::move(durable)); }
+  void OnRoom() { writer_.OnRoom(); }
   // Begins to free the oldest file if nobody needs it.
   void FreeOldest();
   // Latches `error`.

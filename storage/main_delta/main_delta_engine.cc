@@ -135,6 +135,7 @@ void MainDeltaEngine::DropDamaged(uint64_t number) {
 void MainDeltaEngine::SetShortOfRoom(bool is_short) {
   mains_.SetShortOfRoom(is_short);
   merger_.SetShortOfRoom(is_short);
+  if (!is_short) log_.OnRoom();
   if (is_short) {
     for (const auto& [name, table] : tables_.all()) merger_.QueueIfDue(*table);
   }

@@ -20,13 +20,14 @@ using Kind = ElementOp::Kind;
 
 struct Engine {
   EngineFixture fixture;
-  std::function<void(StorageEngine&)> run_short_of_room;
+  std::function<void(StorageEngine&, bool)> set_short_of_room;
 };
 
 template <typename Real>
 Engine EngineOf(EngineFixture fixture) {
-  return {std::move(fixture),
-          [](StorageEngine& engine) { static_cast<Real&>(engine).SetShortOfRoom(true); }};
+  return {std::move(fixture), [](StorageEngine& engine, bool is_short) {
+            static_cast<Real&>(engine).SetShortOfRoom(is_short);
+          }};
 }
 
 Engine Bitcask() { return EngineOf<BitcaskEngine>(BitcaskFixture()); }
@@ -88,7 +89,7 @@ class OnAFullDisk : public testing::TestWithParam<Engine> {};
 TEST_P(OnAFullDisk, DroppedObjectsComeBackThoughTheyShareTheirFiles) {
   Filled filled(GetParam());
   filled.Fill(100, 40);
-  GetParam().run_short_of_room(filled.machine.engine());
+  GetParam().set_short_of_room(filled.machine.engine(), true);
   const uint64_t full = filled.BytesAtRest();
   for (uint64_t i = 0; i < 100; ++i) {
     if (i % 4 != 0) CHECK(filled.machine.engine().Drop(NameOf(i)).ok());
@@ -100,7 +101,7 @@ TEST_P(OnAFullDisk, ADeletedRangeComesBackThoughItsObjectIsLargerThanTheRoom) {
   Filled filled(GetParam());
   filled.Fill(1, 4'000);
   filled.machine.disk().set_free_bytes(100'000);
-  GetParam().run_short_of_room(filled.machine.engine());
+  GetParam().set_short_of_room(filled.machine.engine(), true);
   const uint64_t full = filled.BytesAtRest();
   filled.Apply(NameOf(0), {Kind::kDeleteRange, NameOf(0), NameOf(3'900)});
   EXPECT_LT(filled.BytesAtRest(), full / 2);
@@ -110,8 +111,26 @@ TEST_P(OnAFullDisk, ADeletedRangeComesBackThoughItsObjectIsLargerThanTheRoom) {
 
 TEST_P(OnAFullDisk, ItComesToRest) {
   Filled filled(GetParam());
-  GetParam().run_short_of_room(filled.machine.engine());
+  GetParam().set_short_of_room(filled.machine.engine(), true);
   filled.Fill(20, 100);
+}
+
+TEST_P(OnAFullDisk, AFlushContinuesAsSoonAsThereIsSpace) {
+  Filled filled(GetParam());
+  EngineMachine& machine = filled.machine;
+  filled.Fill(1, 1);
+  machine.disk().SetFull(true);
+  GetParam().set_short_of_room(machine.engine(), true);
+  filled.Apply("o", {Kind::kPut, "one", std::string(100'000, 'v')});
+  bool is_durable = false;
+  machine.engine().Flush([&](const absl::Status& flushed) { is_durable = flushed.ok(); });
+  machine.executor()->After(Milliseconds(100), [&] {
+    EXPECT_FALSE(is_durable);
+    machine.disk().SetFull(false);
+    GetParam().set_short_of_room(machine.engine(), false);
+  });
+  machine.executor()->After(Milliseconds(300), [&] { EXPECT_TRUE(is_durable); });
+  EXPECT_TRUE(machine.Settle());
 }
 
 INSTANTIATE_TEST_SUITE_P(Engines, OnAFullDisk, testing::Values(Bitcask(), Lsm(), MainDelta()),
