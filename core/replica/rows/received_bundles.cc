@@ -245,8 +245,15 @@ void ReceivedBundles::SettleOldest(Instant due) {
   armed_ = false;
   const Instant now = core_->TimeOfTurn();
   if (!by_arrival_.empty() && by_arrival_.front().settle_at <= now) {
-    const Received& oldest = by_arrival_.front();
-    if (const Group* const group = members_->groups.Of(oldest.items.front().object)) {
+    Received& oldest = by_arrival_.front();
+    // An item stays open if its outcome arrives in another message than the bundle's commit notice.
+    // Such an item is not late, so it is no reason to probe the peers.
+    bool is_late = false;
+    ForEachItem(oldest.open, [&](size_t i) {
+      is_late = is_late || VersionOf(RowOf(oldest, i).stored) <= oldest.items[i].chosen;
+    });
+    const Group* const group = members_->groups.Of(oldest.items.front().object);
+    if (is_late && group != nullptr) {
       const Duration waited = now - oldest.settle_at + core_->options.settle_after;
       const Duration left =
           members_->health.TimeLeft(*group, waited / 2, due, /*needs_disks=*/true);
