@@ -18,6 +18,10 @@ class ShardClient final : public StoreClient {
   ShardClient(World* world, ClientGroup* group, uint32_t number, ActorId actor);
 
   Instant now() const override { return world_->now(); }
+  std::optional<WallTime> LatestWallAt(Instant time) const override {
+    if (world_->clocks_were_wrong()) return std::nullopt;
+    return WallTime{SimClock::kWallStart.ms + time.ns / Milliseconds(1).ns};
+  }
   TimerId After(Duration delay, Work work) override {
     return world_->queue().Schedule(now() + delay, actor_, EventKind::kClient, std::move(work));
   }

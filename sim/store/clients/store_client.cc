@@ -6,6 +6,7 @@
 #include <set>
 
 #include "absl/strings/match.h"
+#include "absl/strings/numbers.h"
 #include "core/base/check.h"
 #include "core/base/object_of_key.h"
 #include "core/base/planted_bug.h"
@@ -35,16 +36,29 @@ bool MayMakeHashOrLargeString(const Operation& operation) {
 // The exception that unwinds the fiber of a client.
 struct ClientEnded {};
 
-// Removes the replies to SET with EXAT or PXAT, because they prove no write. If the time has passed
-// and the key is missing, the command answers OK and does nothing.
-std::vector<Operation> WithoutSetsOfAbsoluteExpiry(std::vector<Operation> operations) {
-  const auto is_absolute = [](const std::string& word) {
-    return absl::EqualsIgnoreCase(word, "exat") || absl::EqualsIgnoreCase(word, "pxat");
-  };
+// Returns whether `command` is a SET whose EXAT or PXAT may have passed when no clock showed more
+// than `latest`.
+bool MaySetPastExpiry(const model::Command& command, std::optional<WallTime> latest) {
+  constexpr int64_t kRoundedUpMs = 2;  // A replica rounds the readings of the clocks up.
+  if (command.spec->name != "set") return false;
+  for (size_t i = 2; i + 1 < command.args.size(); ++i) {
+    const bool in_seconds = absl::EqualsIgnoreCase(command.args[i], "exat");
+    if (!in_seconds && !absl::EqualsIgnoreCase(command.args[i], "pxat")) continue;
+    int64_t expiry = 0;
+    if (!absl::SimpleAtoi(command.args[i + 1], &expiry)) continue;
+    if (!latest.has_value() || expiry <= (latest->ms + kRoundedUpMs) / (in_seconds ? 1000 : 1))
+      return true;
+  }
+  return false;
+}
+
+// Removes the replies to each SET whose expiry may have passed, because they prove no write. If the
+// key is missing, such a command answers OK and does nothing.
+std::vector<Operation> WithoutSetsOfPastExpiry(std::vector<Operation> operations,
+                                               const StoreClient& client) {
   for (Operation& operation : operations) {
     for (size_t i = 0; i < std::min(operation.commands.size(), operation.replies.size()); ++i) {
-      const model::Command& command = operation.commands[i];
-      if (command.spec->name == "set" && std::ranges::any_of(command.args, is_absolute))
+      if (MaySetPastExpiry(operation.commands[i], client.LatestWallAt(operation.ended_at)))
         operation.replies[i] = model::Reply::Null();
     }
   }
@@ -275,7 +289,7 @@ void StoreClient::EndCall(Call& call) {
   const auto missed = FindMissedChange(operations, watch, operation, has_tag);
   const bool is_unproven =
       missed.has_value() &&
-      !FindMissedChange(WithoutSetsOfAbsoluteExpiry(operations), watch, operation, has_tag);
+      !FindMissedChange(WithoutSetsOfPastExpiry(operations, *this), watch, operation, has_tag);
   if (group_->judge.tally(kWatchIsolatesName)
           .JudgedUnless(is_unproven, "a SET may have had an expiry in the past"))
     group_->Report(kWatchIsolatesName, missed);

@@ -145,6 +145,9 @@ class StoreClient {
   // --- The clock and the timers of the client. ---
 
   virtual Instant now() const = 0;
+  // Returns the latest time that the wall clock of any node may have shown at `time`, or nullopt if
+  // that is unknown.
+  virtual std::optional<WallTime> LatestWallAt(Instant time) const = 0;
   virtual TimerId After(Duration delay, Work work) = 0;
   virtual void Cancel(TimerId timer) = 0;
 

@@ -107,6 +107,11 @@ class RespClient final : public StoreClient {
   }
   paxsim::Tally& tally(const char* oracle) const { return shared_->judge.tally(oracle); }
   Instant now() const override { return shared_->now(); }
+  std::optional<WallTime> LatestWallAt(Instant time) const override {
+    const std::optional<Duration> error = shared_->cluster().ClockErrorMax();
+    if (!error.has_value()) return std::nullopt;
+    return shared_->cluster().WallAt(time + *error);
+  }
   TimerId After(Duration delay, Work work) override;
   void Cancel(TimerId timer) override { shared_->context.loop->Cancel(timer); }
 
