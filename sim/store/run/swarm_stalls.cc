@@ -58,6 +58,16 @@ void AddRecurringFaults(RandomStream& random, Scenario* scenario) {
   }
 }
 
+// Merged writes often exceed the size limit, and broken connections leave their outcome in doubt.
+// Their replica then has to cancel them before it runs their parts separately.
+void OverfillMergedWrites(Scenario* scenario) {
+  scenario->world.shard->object_bytes_max = 2048;
+  scenario->workload.clients = 9;
+  scenario->workload.mix = {{"get", 1}, {"append", 12}, {"set", 1}};
+  scenario->workload.sizes.value_bytes = 2500;
+  scenario->faults["connection_resets"] = RateOf(30, 1);
+}
+
 // The disks of all nodes but one are full, for so long that all nodes have learned of it.
 void FillMostDisks(RandomStream& random, Scenario* scenario) {
   WorldOptions& world = scenario->world;
@@ -185,6 +195,7 @@ void DrawContendedRun(RandomStream& random, Scenario* scenario) {
   if (writes == 1) {
     workload.nameless = {2, 3};
     workload.use.pipelines = {1, 8};
+    if (kind >= 2 && random.Below(3) != 0) OverfillMergedWrites(scenario);
   }
 }
 
