@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/escaping.h"
+#include "core/base/check.h"
 #include "core/base/threshold.h"
 
 namespace paxosstore::net {
@@ -64,6 +65,7 @@ struct TlsStream::State : std::enable_shared_from_this<State> {
   void ReadLower() {
     if (is_reading || is_readable() || (is_open() && read_done == nullptr)) return;
     is_reading = true;
+    CHECK_LE(input.size(), kTlsInputMax);
     lower->Read(input, [this](absl::StatusOr<size_t> size) {
       const bool is_handshake = phase == Phase::kHandshake ||
                                 (phase == Phase::kFirstByte && input[0] == kTlsHandshakeRecord);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/check.h"
 #include "core/base/imports.h"
 #include "core/model/sources.h"
 
@@ -25,6 +26,10 @@ void WaiterIndex::Remove(uint64_t waiter, const std::vector<std::string>& source
     by_key_.erase({kUnnamedRemovals, source});
     with_items_.erase(source);
   }
+  // Each source is under one or two hashes, and no table keeps a source without waiters.
+  CHECK_LE(waiters_.size(), by_key_.size());
+  CHECK_LE(by_key_.size(), waiters_.size() * 2);
+  CHECK_LE(with_items_.size(), waiters_.size());
 }
 
 std::optional<uint64_t> WaiterIndex::Next(const std::string& source, uint64_t after) const {

@@ -40,8 +40,10 @@ void BundleSender::OweNotice(const Group& group, const Bundle& bundle, ItemSet i
     if (node == group.SelfId()) continue;
     unsent_[node].push_back({Bitmap::Kind::kChosen, bundle.number, items});
     if (timer_ == TimerId())
-      timer_ = core_->seam.executor->After(CommitNotices::kDelay,
-                                           core_->Guarded([this] { SendQueued(); }));
+      timer_ = core_->seam.executor->After(CommitNotices::kDelay, core_->Guarded([this] {
+        timer_ = TimerId();
+        SendQueued();
+      }));
   }
 }
 

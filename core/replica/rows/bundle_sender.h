@@ -28,6 +28,9 @@ class BundleSender {
   void SendQueued();
   void SendSoon();
 
+  // Checks that a timer or a task will send each queued bitmap.
+  void CheckInvariants() const;
+
  private:
   void DropOutdatedAnswers();
   void Flush(NodeId to, std::optional<Bundle> bundle);

@@ -12,6 +12,12 @@ void RowRequests::CheckInvariants() const {
   sent_.CheckInvariants();
   received_.CheckInvariants();
   waiting_.CheckInvariants();
+  sender_.CheckInvariants();
+}
+
+void BundleSender::CheckInvariants() const {
+  for (const auto& [node, bitmaps] : unsent_)
+    CHECK(bitmaps.empty() || posted_ || timer_ != TimerId());
 }
 
 void WaitingRows::CheckInvariants() const {

@@ -106,6 +106,8 @@ class SizeLimit final : public Oracle {
         Fail("a removal from " + call.object + " is refused: " + result.reason);
     }
     const auto write = writes_.extract(call.ticket);
+    if (!write.empty() && result.reason.find("would change too many") != std::string::npos)
+      Fail("a write that adds data to " + call.object + " is not told the limit: " + result.reason);
     if (write.empty() || !result.for_good ||
         result.reason.find("would hold more than") == std::string::npos)
       return;
