@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "core/replica/context/shard_stats.h"
 #include "sim/store/run/load/load_clients.h"
 #include "sim/store/run/load/load_phase.h"
 
@@ -18,12 +19,14 @@ class Overload {
 
   void Run() {
     clients_.AllowRefusals();
+    const uint64_t writes_before = world_.stats().writes;
     // The capacity is the best rate of three numbers of clients, because more clients make both the
     // batches and the queues longer.
     for (const uint32_t share : {16, 4, 1})
       capacity_ = std::max(capacity_, MeasureClosedLoop(spec_.in_flight / share));
     RunBurst();
     RunSlowdown();
+    CheckRepeats(world_.stats().writes - writes_before);
   }
 
  private:
@@ -86,6 +89,16 @@ class Overload {
     if (rate * 10 < capacity_ * 7) world_.Abort(kOverloadName, figures);
   }
 
+  // Checks that few requests reach several replicas. Such repeats also lower the measured capacity,
+  // so the rate of the burst does not show them. A write to a hot key may also go to its owner.
+  void CheckRepeats(uint64_t taken) {
+    const std::string figures =
+        absl::StrCat("the replicas have taken ", taken, " writes for ", sent_, " requests");
+    world_.Remark(NodeId(), figures);
+    const uint64_t needed = sent_ * (spec_.burst == LoadSpec::Burst::kHotKey ? 2 : 1);
+    if (taken * 2 > needed * 3) world_.Abort(kOverloadName, figures);
+  }
+
   void RunSlowdown() {
     std::vector<NodeId> slow = world_.nodes();
     slow.resize(1 + random_.Below(slow.size()));
@@ -129,6 +142,7 @@ class Overload {
   }
 
   void SendOne(NodeId node, const LoadClients::ReplyFn& on_reply) {
+    ++sent_;
     if (spec_.burst == LoadSpec::Burst::kHotKey)
       return clients_.Send(node, "load:hot", {"INCR", "load:hot"}, on_reply);
     // With this many keys, few requests compete for one.
@@ -149,6 +163,7 @@ class Overload {
   LoadClients clients_{world_};
   RandomStream random_{SubSeed(world_.seed(), "overload"), nullptr};
   int64_t capacity_ = 0;
+  uint64_t sent_ = 0;
 };
 
 }  // namespace
