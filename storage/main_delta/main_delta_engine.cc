@@ -103,7 +103,10 @@ void MainDeltaEngine::Change(ObjectTable& table, LogRecord record, const Element
   const auto is_range = [](const ElementOp& op) {
     return op.kind == ElementOp::Kind::kDeleteRange;
   };
-  merger_.QueueIfDue(table, /*new_ranges=*/std::ranges::any_of(batch.ops, is_range));
+  // A clear is a range over all names. It frees only the values of its own layer at once.
+  const bool hides_layers = batch.clear && table.layers.size() > 1;
+  merger_.QueueIfDue(table,
+                     /*new_ranges=*/hides_layers || std::ranges::any_of(batch.ops, is_range));
   // The merger has had its turns between the slices of a staged batch.
   if (started_ && staged == nullptr) merger_.Assist(bytes);
 }

@@ -148,6 +148,19 @@ TEST(WithLittleRoom, MainDeltaMergesADeletedRangeWithoutAMainPart) {
   EXPECT_EQ(engine.stats().live_bytes, 0u);
 }
 
+TEST(WithLittleRoom, MainDeltaMergesAClearOfSeveralLayersWithoutAMainPart) {
+  Filled filled(MainDelta());
+  filled.Fill(1, 3);
+  MainDeltaEngine& engine = MainDeltaOf(filled.machine);
+  engine.SetShortOfRoom(true);
+  ASSERT_TRUE(filled.machine.Settle());
+  ASSERT_EQ(engine.MainBytes(NameOf(0)), 0u);
+  const auto view = engine.Snapshot(NameOf(0));  // The next batch begins a new layer.
+  ASSERT_TRUE(engine.Apply(NameOf(0), engine.Applied(NameOf(0)).Next(), {true, {}}).ok());
+  ASSERT_TRUE(filled.machine.Settle());
+  EXPECT_EQ(engine.stats().live_bytes, 0u);
+}
+
 TEST(FailedRename, LeavesAFreedSegmentReadableForSnapshots) {
   paxsim::IoErrors errors;
   Filled filled(Bitcask());
