@@ -252,6 +252,7 @@ void ReceivedBundles::SettleOldest(Instant due) {
     ForEachItem(oldest.open, [&](size_t i) {
       is_late = is_late || VersionOf(RowOf(oldest, i).stored) <= oldest.items[i].chosen;
     });
+    SOMETIMES_IF(!is_late, kChosenBundleExpired);
     const Group* const group = members_->groups.Of(oldest.items.front().object);
     if (is_late && group != nullptr) {
       const Duration waited = now - oldest.settle_at + core_->options.settle_after;
