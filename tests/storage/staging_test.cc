@@ -57,5 +57,15 @@ TEST(MainDeltaStaging, ABatchAppearsAtOnceWhateverIsWrittenBetweenItsSlices) {
   ExpectBatchAppearsAtOnce(storage::MainDeltaFixture(storage::MainDeltaOptions()));
 }
 
+TEST(MainDeltaStaging, AStagedBatchIsNotInsertedAgain) {
+  EngineMachine machine(storage::MainDeltaFixture(storage::MainDeltaOptions()), 1);
+  ASSERT_TRUE(machine.Open().ok());
+  ElementBatch batch = BatchThatPuts("a");
+  machine.engine().Stage("object", EntryId(1), batch);
+  batch.ops[0].name = "b";  // A second insertion would add this element.
+  ASSERT_TRUE(machine.engine().Apply("object", EntryId(1), batch).ok());
+  EXPECT_EQ(machine.engine().stats().elements, 1u);
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -211,6 +211,7 @@ bool Applier::RunSlice(LongApply& job) {
 }
 
 void Applier::Finish(Object& object, const LongApply& job) {
+  CHECK(object.IsApplying());
   object.engine.applying = false;
   if (!job.status.ok()) return core_->Fail(job.status);
   if (core_->engine.Applied(object.name) == job.from && job.to <= object.log().chosen() &&

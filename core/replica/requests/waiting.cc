@@ -185,7 +185,7 @@ void Waiting::OnChosen(std::string_view object, EntryId after, EntryId upto,
   const auto found = crowds_.find(object);
   if (found == crowds_.end() || PLANTED_BUG(kWaitersNotWoken)) return;
   Crowd& crowd = found->second;
-  const bool has_gap = !crowd.known_upto.has_value() || after > *crowd.known_upto;
+  const bool has_gap = after > crowd.known_upto.value_or(EntryId());
   crowd.known_upto = upto;
   crowd.index.OnChanged(has_gap ? std::nullopt : keys);
   if (crowd.index.HasStale() || !crowd.unsettled.empty()) return Wake(found->first);

@@ -295,5 +295,16 @@ TEST(ElementOverlay, ALargeElementCountsAsSeveral) {
   EXPECT_TRUE(absl::IsCancelled(overlay.status()));
 }
 
+TEST(ElementOverlay, ALargeBatchIsCollectedAndEncodedInSlices) {
+  const ElementMap base;
+  const MapView view(&base);
+  ElementOverlay overlay(&view);
+  for (int i = 0; i < 1000; ++i) overlay.Put(std::to_string(i), std::string(16'000, 'v'));
+  SlicedTask task([&] { EXPECT_FALSE(Encode(overlay.Batch()).empty()); });
+  int pauses = 0;
+  while (task.RunSlice()) ++pauses;
+  EXPECT_GE(pauses, 6);
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -14,11 +14,8 @@ TEST_F(ForwarderTest, WhoKnowsNothingSaysSo) {
 
 TEST_F(ForwarderTest, WhatAllRefuseIsRefused) {
   Ask({"INCR", "k"});
-  while (!answer_.has_value()) {
-    while (!network_.asked.empty()) network_.Answer(Next(), Refused());
-    Run(Milliseconds(1));
-  }
-  EXPECT_EQ(answer_->outcome, Outcome::kRefused);
+  for (int replica = 0; replica < 3; ++replica) network_.Answer(Next(), Refused());
+  EXPECT_EQ(answer_.value().outcome, Outcome::kRefused);
 }
 
 TEST_F(ForwarderTest, AWriteIsRefusedOnlyIfItsSlowAttemptIsRefusedToo) {

@@ -141,5 +141,25 @@ TEST_F(LayoutsTest, LargeStringsAmongSeveralKeysAreAlwaysSplit) {
   Both({"MGET", "k", "other"});
 }
 
+TEST_F(LayoutsTest, AConversionLeavesAKeyAloneThatIsNoLongerAHash) {
+  Both({"RPUSH", "k", "a", "b"});
+  Upgrade();
+  EXPECT_FALSE(ConvertSome());
+  EXPECT_EQ(layout(), KeyLayout::kPlain);
+  Both({"LRANGE", "k", "0", "-1"});
+}
+
+TEST_F(LayoutsTest, AScriptGetsOnlyASmallHashInOnePage) {
+  const auto fields_in_page = [this] {
+    const std::string script = "return #redis.call('HSCAN', 'k', 0, 'COUNT', 5)[2] / 2";
+    return RunCommand({"EVAL", script, "1", "k"}, new_).reply.integer;
+  };
+  Upgrade();
+  Fill(512);
+  EXPECT_EQ(fields_in_page(), 512);
+  Fill(513);
+  EXPECT_EQ(fields_in_page(), 5);
+}
+
 }  // namespace
 }  // namespace paxosstore::model

@@ -92,5 +92,16 @@ TEST(Applier, AnEngineWithThePendingEntryTellsThatItWasChosen) {
   EXPECT_EQ(replica.Held(), "1: a=1");
 }
 
+TEST(Applier, GivesUpALargeEntryOfAnObjectThatMovesAway) {
+  CopyingReplica replica;
+  const ElementBatch batch{false,
+                           std::vector<ElementOp>(100'000, {ElementOp::Kind::kPut, "a", "1"})};
+  replica.Learn("k", 1, storage::MakeElementsValue(1, Encode(batch), Value::Elements::kAll));
+  ASSERT_EQ(replica.elements.applier.BringUp(replica.k()), Applier::Level::kApplying);
+  replica.elements.OnMovedAway(replica.k());
+  replica.Run(Seconds(1));
+  EXPECT_EQ(replica.Held(), "0:");
+}
+
 }  // namespace
 }  // namespace paxosstore

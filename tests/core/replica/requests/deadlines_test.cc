@@ -78,5 +78,22 @@ TEST(Deadlines, EachRequestHasItsOwn) {
   EXPECT_TRUE(replica.requests.idle());
 }
 
+TEST(Deadlines, ARefusalNamesTheCopyThatTheRequestHasWaitedFor) {
+  ServingReplica replica;
+  replica.AskAndExchange("HSET k a 1");
+  replica.AskAndExchange("HSET k b 2");
+  auto later = std::make_shared<Value>(*replica.objects.Get("k")->log().chosen_value());
+  later->id.proposer = n2;
+  replica.Learn("k", 9, std::move(later));
+  Request request;
+  request.object = "k";
+  request.commands = {std::get<model::Command>(model::ParseCommand({"HSET", "k", "c", "3"}))};
+  std::string reason;
+  replica.requests.Submit(std::move(request),
+                          [&](const Result& result) { reason = result.reason; });
+  replica.Run(replica.core.options.request_timeout + Late(replica));
+  EXPECT_NE(reason.find("is copying the key"), std::string::npos) << reason;
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -178,5 +178,15 @@ TEST(Delegation, TheOnlyWriterTakesTheObjectOver) {
   }
 }
 
+TEST(Delegation, LastsWhileTheOwnerHasOtherWrites) {
+  DelegatingReplica replica;
+  replica.foreign_entries = 1;
+  for (int round = 0; round < 200; ++round) {
+    replica.Send(1, "INCR k");
+    replica.Reply(Outcome::kOk);
+    ASSERT_FALSE(replica.batch().has_value()) << round;
+  }
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -61,5 +61,19 @@ TEST(Requests, AFailedStoreLeavesOpenOnlyWhatWasProposed) {
   EXPECT_EQ(queued, "refused");
 }
 
+TEST(Requests, WritesToManyObjectsLetOtherEventsRun) {
+  constexpr uint64_t kObjects = 100;
+  ServingReplica replica;
+  std::string fields;
+  for (int i = 0; i < 200; ++i) fields += " f" + std::to_string(i) + " v";
+  for (uint64_t i = 0; i < kObjects; ++i) replica.Ask("HSET k" + std::to_string(i) + fields);
+  uint64_t proposed_before = 0;
+  replica.core.seam.executor->Post([&] { proposed_before = replica.core.stats.entries_proposed; });
+  replica.Run(Milliseconds(1));
+  EXPECT_GT(proposed_before, 0u);
+  EXPECT_LT(proposed_before, kObjects);
+  EXPECT_EQ(replica.core.stats.entries_proposed, kObjects);
+}
+
 }  // namespace
 }  // namespace paxosstore

@@ -343,5 +343,21 @@ TEST(Cluster, ManyReadsShareTheirMessagesAndEachSeesTheLastWrite) {
 }
 TEST(Cluster, ManyReadsShareTheirMessagesWithoutRowsToo) { ExpectSharedReads(0); }
 
+// Each of the three nodes without a replica needs one read for its long poll.
+TEST(ForwardedWaiters, DoNotReadTheirKeyAfterAWriteToAnother) {
+  constexpr uint64_t kWrites = 20;
+  Cluster cluster(6);
+  cluster.RunFor(Seconds(1));
+  for (uint32_t node = 1; node <= 6; ++node) cluster.Begin(NodeId(node), "BLPOP {t}queue 2");
+  cluster.RunFor(Milliseconds(50));
+  const uint64_t before = cluster.stats().reads;
+  for (uint64_t i = 0; i < kWrites; ++i) {
+    cluster.Begin(n1, "INCR {t}other");
+    cluster.RunFor(Milliseconds(20));
+  }
+  EXPECT_GE(cluster.stats().reads - before, kWrites * 3);
+  EXPECT_LE(cluster.stats().reads - before, kWrites * 4);
+}
+
 }  // namespace
 }  // namespace paxosstore::sim
