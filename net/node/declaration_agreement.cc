@@ -425,7 +425,7 @@ void DeclarationAgreement::ContinueCopy() {
   if (mover != config_->self && members.contains(mover) && !context_.unready().contains(mover))
     pace_.change_seen = Now();
   // The members do not expect a move, so they learn of it only at their next periodic read.
-  if (Now() - *pace_.change_seen - kReadRecordEvery >= kAllPauseWithin)
+  if (Now() - *pace_.change_seen >= kReadRecordEvery + kAllPauseWithin.value())
     return EndChange(absl::UnavailableError("not all members have answered"));
   mover == config_->self ? StartMover() : ReadLater();
 }
