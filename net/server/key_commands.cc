@@ -22,7 +22,7 @@ namespace {
 
 using model::Reply;
 
-constexpr auto kObjectsAtOnce = THRESHOLD(kKeysPageObjects, uint32_t{256});
+constexpr auto kObjectsAtOnce = THRESHOLD(kKeysPageObjects, uint32_t{1024});
 
 // KEYS reads one page at a time, so that other commands can run in between.
 struct KeyCollector : std::enable_shared_from_this<KeyCollector> {

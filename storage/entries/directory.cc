@@ -371,17 +371,19 @@ void Directory::ReleaseIn(Object& object, SegmentNumber segment) {
 
 void Directory::Erase(Object& object) {
   CHECK(object.state().removed());
-  // Takes an object out of all tables and trees, and returns its cell.
+  // Takes an object out of all tables and trees except `in_order_`, and returns its cell.
   const auto unlist = [this](const Object& listed) {
     const Wanted wanted(listed.name(), &objects_);
     auto& table = by_name_[wanted.hash % kTables];
+    table.prefetch(wanted);
+    by_expiry_.erase({FirstExpiry(listed.state()), &listed});
+    if (!loading_) by_place_.erase(by_place_.find(PlaceKey(listed.name(), listed.index_)));
     const Cell cell = table.extract(table.find(wanted)).value();
     if (table.size() < table.capacity() / 8) table.rehash(0);
-    by_expiry_.erase({FirstExpiry(listed.state()), &listed});
-    in_order_.erase(Ordered(&listed));
-    by_place_.erase(PlaceKey(listed.name(), cell.index));
     return cell;
   };
+  Prefetch(objects_.back().name().data());
+  if (!loading_) in_order_.erase(in_order_.find(Ordered(&object)));
   Drop(object, [](const KeptEntry&) { return true; });
   ++some_.erased;
   some_.defaults -= IsDefaultObject(object.name()) ? 1 : 0;
@@ -397,11 +399,11 @@ void Directory::Erase(Object& object) {
       summaries_.Replace({slot, last.index_}, moved, {});
       summaries_.Replace({slot, index}, {}, moved);
     }
+    if (!loading_) in_order_.find(Ordered(&last))->object = &object;
     object = std::move(last);
     object.index_ = index;
     by_name_[hash % kTables].insert(Cell{hash, index});
     if (const uint32_t expires = FirstExpiry(object.state())) by_expiry_.insert({expires, &object});
-    if (!loading_) in_order_.insert(Ordered(&object));
     if (!loading_) by_place_.insert(PlaceKey(object.name(), index));
   }
   objects_.pop_back();

@@ -191,8 +191,8 @@ class Directory {
   // object.
   struct Ordered {
     explicit Ordered(const Object* its_object);
-    uint64_t head[2] = {0, 0};  // the name's first 16 bytes, big-endian, padded with zeros
-    const Object* object;
+    uint64_t head[2] = {0, 0};     // the name's first 16 bytes, big-endian, padded with zeros
+    mutable const Object* object;  // Erase changes this when it moves the object.
     friend bool operator<(const Ordered& a, const Ordered& b) {
       if (a.head[0] != b.head[0]) return a.head[0] < b.head[0];
       if (a.head[1] != b.head[1]) return a.head[1] < b.head[1];

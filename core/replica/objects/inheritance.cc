@@ -54,9 +54,19 @@ void Inheritance::BeforeWrite(Object& object) {
 }
 
 void Inheritance::Exclude(const std::vector<std::string>& names) {
-  if (PLANTED_BUG(kExcludedNotRecorded)) return;
-  for (const std::string& name : names) {
-    if (core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
+  if (names.empty() || PLANTED_BUG(kExcludedNotRecorded)) return;
+  // The names are usually this replica's own records of one slot, in the same order. One pass over
+  // the slot is much cheaper than a lookup for each.
+  std::vector<bool> recorded(names.size());
+  size_t next = 0;
+  core_->seam.store->VisitByPlace(PlaceOfObject(names[0]), [&](const EntryStore::Summary& own) {
+    if (IsDefaultObject(own.object)) return SlotOfObject(own.object) == SlotOfObject(names[0]);
+    recorded[next] = own.object == names[next];
+    return ++next < names.size();
+  });
+  for (size_t i = 0; i < names.size(); ++i) {
+    const std::string& name = names[i];
+    if (recorded[i] || core_->failed || core_->seam.store->SummaryOf(name).has_value()) continue;
     SOMETIMES(kExcludedRecorded);
     DECISION(name, "gives the object a record: a peer has excluded it from the default object");
     if (Object* object = objects_->Get(name)) Record(*object);
