@@ -13,6 +13,8 @@ namespace {
 
 // The pause before a step lets the shard see the requests that arrived during the previous one.
 constexpr Duration kBeforeRepairStep = Microseconds(10);
+// Short steps may follow each other at once until the clients are owed this much time.
+constexpr Duration kOwedWithoutPause = Microseconds(200);
 // A shard counts as unused once it has done nothing for clients for this long.
 constexpr Duration kUnusedAfter = Microseconds(500);
 // A longer step counts as this long, because a stall of the process looks like a long step.
@@ -27,7 +29,10 @@ RepairShare::Meter::Meter(RepairShare* share) : share_(share) {
 }
 
 RepairShare::Meter::~Meter() {
-  if (--share_->meters_ == 0) share_->Charge(share_->core_->Now() - share_->metered_since_);
+  if (--share_->meters_ > 0) return;
+  // A simulated clock stands still during a task, so the declared cost takes its place.
+  const Duration measured = share_->core_->Now() - share_->metered_since_;
+  share_->Charge(measured > Duration() ? measured : cost_.spent());
 }
 
 void RepairShare::Run(Work step) {
@@ -45,7 +50,9 @@ void RepairShare::RunAfterObjects(uint64_t objects, Work step) {
       wait, core_->Guarded([this, later = std::move(step)]() mutable { Run(std::move(later)); }));
 }
 
-bool RepairShare::MayRunNow() const { return !is_active_ && due_at_ <= core_->Now(); }
+bool RepairShare::MayRunNow() const {
+  return !is_active_ && due_at_ <= core_->Now() + kOwedWithoutPause;
+}
 
 void RepairShare::Arm(Duration delay) {
   core_->seam.executor->After(delay, [this, alive = core_->alive] {
@@ -71,11 +78,10 @@ void RepairShare::OnTimer() {
   // The end of a turn hands results to clients, whose callbacks may destroy the shard.
   const std::shared_ptr<bool> alive = core_->alive;
   for (bool has_credit = true; has_credit && !steps_.empty();) {
-    const Instant due_before = due_at_;
     RunFirst();
     if (!*alive || core_->failed) return;
-    // A step that took no measurable time uses up no credit, so it has to end the loop.
-    has_credit = due_before < due_at_ && due_at_ <= now;
+    // Without a clock that advances, nothing would bound the duration of this loop.
+    has_credit = due_at_ <= now && now < core_->Now();
   }
   is_active_ = !steps_.empty();
   if (is_active_) Arm(kBeforeRepairStep);

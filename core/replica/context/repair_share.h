@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <deque>
 
+#include "core/base/cost.h"
 #include "core/runtime/runtime.h"
 
 namespace paxosstore {
@@ -32,6 +33,7 @@ class RepairShare {
 
    private:
     RepairShare* const share_;
+    const CostMeter cost_;
   };
 
   explicit RepairShare(ShardCore* core) : core_(core) {}
@@ -44,7 +46,7 @@ class RepairShare {
   void Run(Work step);
   // Waits as long as ShardOptions::inventory_rate requires for `objects`, and then calls Run.
   void RunAfterObjects(uint64_t objects, Work step);
-  // Returns whether no step is waiting and the clients are owed no time. The caller may then do
+  // Returns whether no step is waiting and the clients are owed little time. The caller may then do
   // one step at once, under a Meter.
   bool MayRunNow() const;
 

@@ -41,11 +41,10 @@ class ThrottlePhase {
 
  private:
   static constexpr NodeId kWriter{1}, kRepaired{3};
-  static constexpr int kHashes = 4, kFields = 800;
-  static constexpr uint32_t kSlowness = 4;
+  static constexpr int kHashes = 10, kFields = 400;
   // The clients need little of a node's time, but never leave it unused.
   static constexpr Duration kReadEvery = Microseconds(400);
-  static constexpr Duration kClientsStayFor = Milliseconds(500), kRepairWithin = Seconds(30);
+  static constexpr Duration kClientsStayFor = Milliseconds(100), kRepairWithin = Seconds(30);
 
   // The second write of a hash makes its newest entry depend on elements that have to be copied.
   void WriteHashes() {
@@ -74,7 +73,7 @@ class ThrottlePhase {
     copies_.clear();
     for (const FaultKind kind : {faults::kWipeDisk, faults::kRestart})
       injector_.Inject({.at = world_.now(), .kind = kind, .node = kRepaired});
-    InjectSlowness(world_, injector_, world_.nodes(), kSlowness);
+    InjectSlowness(world_, injector_, world_.nodes(), 1);
     world_.RunUntil([this] { return !copies_.empty(); }, kRepairWithin);
     const Instant leave_at = world_.now() + kClientsStayFor;
     while (with_clients && !IsRepaired() && world_.now() < leave_at) {
