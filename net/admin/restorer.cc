@@ -29,8 +29,9 @@ using BackupParts = std::span<const BackupPart>;
 constexpr auto kRestoreClients = THRESHOLD(kRestoreClients, size_t{16});
 // The queued parts are written when they reach this size, and there is one for each connection.
 constexpr auto kRestoreChunkBytes = THRESHOLD(kRestoreChunkBytes, size_t{4} << 20);
-// One CLUSTER RESTORE carries at most this many objects, and this many bytes.
-constexpr auto kRestoredTogether = THRESHOLD(kRestoredTogether, size_t{128});
+// One CLUSTER RESTORE carries at most this many objects, and this many bytes. All connections
+// together then have fewer than 1,000 writes in flight. With more, a slow node begins to shed load.
+constexpr auto kRestoredTogether = THRESHOLD(kRestoredTogether, size_t{48});
 constexpr auto kRestoredTogetherBytes = THRESHOLD(kRestoredTogetherBytes, size_t{64} << 10);
 
 absl::Status WriteTogether(StoreClient& store, const std::vector<StoreClient::Words>& commands) {
