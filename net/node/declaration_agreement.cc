@@ -460,6 +460,8 @@ void DeclarationAgreement::StartMover() {
               std::make_shared<KeyMover>(KeyMover::Context{context_.executor, &system_->clock(),
                                                            context_.backend, ClientId(DrawId())},
                                          record_);
+          log_->info("single_objects: this node {}",
+                     record_.next.has_value() ? "copies the keys" : "deletes the unused copies");
           mover_->Start();
         }
         ReadLater();

@@ -144,14 +144,11 @@ class LateDeclaration {
         .fault_after = random.Between({}, Milliseconds(1500))};
     desk_.Begin("move keys", /*exclusive=*/false,
                 [desk = &desk_, invocation] { desk->Run(invocation); });
-    const auto have_paused = [&] {
-      return std::ranges::all_of(cluster_.status().settled_members(), [&](NodeId node) {
-        return mistake_.HasLogged(node, "single_objects: moving");
-      });
-    };
-    desk_.WaitUntil(have_paused, Seconds(3));
-    desk_.Sleep(random.Between({}, Milliseconds(25 << random.Below(5))));
-    mistake_.Reboot(random.Below(2) == 0 ? mover : DrawMember(desk_), [](MachineFiles&) {});
+    const Instant deadline = cluster_.now() + Seconds(3);
+    while (cluster_.now() < deadline && !mistake_.HasLogged(mover, "copies the keys"))
+      desk_.Sleep(Milliseconds(4));
+    desk_.Sleep(random.Between({}, Milliseconds(2 << random.Below(8))));
+    mistake_.Reboot(random.Below(3) != 0 ? mover : DrawMember(desk_), [](MachineFiles&) {});
     desk_.Sleep(Milliseconds(300));
   }
 
