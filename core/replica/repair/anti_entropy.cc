@@ -56,6 +56,7 @@ void AntiEntropy::Start() {
     if (is_due && !is_early && !core_->backlog.IsFull()) NextStep();
     if (!core_->failed && ComparesRanges() && !core_->backlog.IsFull())
       comparer_.OnInterval(YieldsToOtherWork());
+    catches_up_ = comparer_.IsHurrying();
     if (!core_->failed) scrubber_.Step();
     if (!core_->failed) values_.DropResolved();
     if (!core_->failed) elements_->comparer.CompareSome();
@@ -290,8 +291,7 @@ void AntiEntropy::EndStep() {
       cursor_, found, inventory_->FetchesAll());
   // Do not overtake the inventory, which obeys the rate limit that the operator has set.
   if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
-  // Missed entries come first, because this replica is not healthy without them.
-  if (comparer_.IsHurrying()) return;
+  if (catches_up_) return;
   const bool much =
       !round_.found_little || !FewDiffer(found, 0) || (found > 0 && BUGGIFY(kHurryForOne));
   // New keys may be created faster than the regular steps cover them. The round would then never

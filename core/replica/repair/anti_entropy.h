@@ -110,6 +110,9 @@ class AntiEntropy {
   // The name of the last object offered to a peer for comparison. Empty if the next step starts
   // again at the first object.
   std::string cursor_;
+  // True if the current interval began with a search for missed entries. Its steps then do not
+  // start early, because only that search makes the replica healthy.
+  bool catches_up_ = false;
   // The state of the latest step, which compares one page of objects with other replicas.
   struct {
     Instant begun;
