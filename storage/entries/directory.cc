@@ -22,6 +22,14 @@ bool HasPendingEntry(const ObjectLogState& state) {
   return state.pending() || !state.accepted.IsNone() || state.accepted_value.present();
 }
 
+// See Directory::Object::SimpleVote.
+bool HasSimpleVote(const ObjectLogState& state) {
+  const ValueRef& value = state.accepted_value;
+  return state.accepted.replica != NodeId() && state.promised == state.accepted &&
+         value.at == state.newest && value.elements == Value::Elements::kNone &&
+         value.expiry == Value::Expiry();
+}
+
 bool IsTombstone(std::string_view name, const ObjectLogState& state) {
   if (IsDefaultObject(name)) return HasPendingEntry(state);
   if (state.newest_value().live_keys > 0) return false;
@@ -49,9 +57,7 @@ void Directory::Object::Set(const ObjectLogState& state) {
   recovering_ = state.recovering;
   fingerprint_ = state.fingerprint;
   const ValueRef& value = state.accepted_value;
-  const bool is_simple = state.accepted.replica != NodeId() && state.promised == state.accepted &&
-                         value.at == state.newest && value.elements == Value::Elements::kNone &&
-                         value.expiry == Value::Expiry();
+  const bool is_simple = HasSimpleVote(state);
   vote_ = is_simple ? SimpleVote{state.accepted.round, state.accepted.replica, value.live_keys}
                     : SimpleVote();
   if (is_simple || !HasPendingEntry(state)) return pending_.reset();
@@ -212,14 +218,6 @@ bool Directory::VisitUnsettledOfSlot(Places range,
 
 namespace {
 
-// Returns true if a vote follows a vote, and SummaryOfState changes only in its fingerprint. This
-// is the usual write of a known key.
-bool ChangesOnlyFingerprint(const ObjectLogState& from, const ObjectLogState& to) {
-  return from.accepted_value.present() && to.accepted_value.present() &&
-         from.accepted_value.elements == to.accepted_value.elements &&
-         from.recovering == to.recovering && from.fingerprint != 0 && to.fingerprint != 0;
-}
-
 bool HasExpiry(const ObjectLogState& state) {
   const Value::Expiry &chosen = state.chosen_value.expiry, &accepted = state.accepted_value.expiry;
   return (chosen.keys | chosen.first_s | accepted.keys | accepted.first_s) != 0;
@@ -269,8 +267,33 @@ bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
   return to.promised >= from.promised && to.accepted >= from.accepted;
 }
 
+// Does the work of Update for the usual write of a known string, in which a simple vote becomes the
+// chosen entry and another one follows. Returns false, and changes nothing, in any other case.
+bool Directory::AdvanceSimpleVote(Object& object, const ObjectLogState& next) {
+  const ValueRef& replaced = object.chosen_value_;
+  const bool was_simple = object.vote_.replica != NodeId() && object.fingerprint_ != 0 &&
+                          !object.tombstone_ && !object.recovering_ && !object.keeps_ &&
+                          replaced.expiry == Value::Expiry();
+  if (!was_simple || loading_) return false;
+  if (next.chosen != object.chosen_.Next() || next.chosen_value.at != object.newest_) return false;
+  if (!HasSimpleVote(next) || next.accepted_value.live_keys == 0 || next.recovering) return false;
+  CHECK(next.fingerprint != 0);
+
+  const uint32_t slot = SlotOfObject(object.name());
+  summaries_.AddToFingerprint(slot, next.fingerprint - object.fingerprint_);
+  const int64_t more = int64_t{next.chosen_value.live_keys} - replaced.live_keys;
+  if (more != 0) live_keys_.Add(slot, more);
+  if (replaced.present() && replaced.at != object.newest_) usage_.Remove(replaced.at);
+  usage_.Add(next.newest);
+  object.newest_released_ = false;
+  object.dropped_earlier_ = true;
+  object.Set(next);
+  return true;
+}
+
 // Every record passes through here, so all but the rare steps are inlined.
 [[gnu::flatten]] void Directory::Update(Object& object, const ObjectLogState& state) {
+  if (AdvanceSimpleVote(object, state)) return;
   const ObjectLogState before = object.state();
   CHECK(GoesOn(before, state));
   usage_.Remove(before);
@@ -280,11 +303,8 @@ bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
     UpdateExpiry(object, state, by_expiry_, expiring_keys_);
   const uint32_t slot = SlotOfObject(object.name());
   if (more != 0) live_keys_.Add(slot, more);
-  if (!loading_ && ChangesOnlyFingerprint(before, state)) {
-    summaries_.AddToFingerprint(slot, state.fingerprint - before.fingerprint);
-  } else if (!loading_) {
+  if (!loading_)
     summaries_.Replace({slot, object.index_}, SummaryOfState(before), SummaryOfState(state));
-  }
   KeepOrDrop(object, state);
   object.Set(state);
   if (object.tombstone_ != IsTombstone(object.name(), state)) {

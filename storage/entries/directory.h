@@ -196,7 +196,8 @@ class Directory {
     friend bool operator<(const Ordered& a, const Ordered& b) {
       if (a.head[0] != b.head[0]) return a.head[0] < b.head[0];
       if (a.head[1] != b.head[1]) return a.head[1] < b.head[1];
-      return a.object->name() < b.object->name();
+      // Abseil's assertions compare each key with itself, which must not read the name.
+      return a.object != b.object && a.object->name() < b.object->name();
     }
   };
 
@@ -212,6 +213,7 @@ class Directory {
   // Both return false if `visit` has returned false.
   bool VisitRange(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
   bool VisitUnsettledOfSlot(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
+  bool AdvanceSimpleVote(Object& object, const ObjectLogState& next);
   void KeepOrDrop(Object& object, const ObjectLogState& next);
   template <typename Gone>
   void Drop(Object& object, Gone gone);
