@@ -20,6 +20,11 @@ bool IsOneOf(const Message& message) {
 // Returns the interval at which an idle cluster sends `message`, or nullopt if it never does.
 std::optional<Duration> PeriodOf(const Message& message, const ShardOptions& options) {
   if (IsOneOf<Heartbeat, MembersNotice>(message)) return options.heartbeat_every;
+  // Equal replicas exchange only fingerprints.
+  const auto* const query = std::get_if<RangeQuery>(&message.body);
+  const auto* const page = std::get_if<RangeReply>(&message.body);
+  if ((query != nullptr && !query->versions.empty()) || (page != nullptr && !page->entries.empty()))
+    return std::nullopt;
   if (IsOneOf<VersionDigest, VersionDigestReply, RangeQuery, RangeReply, CompareQuery,
               CompareReply>(message))
     return options.anti_entropy_every;

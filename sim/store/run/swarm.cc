@@ -88,6 +88,10 @@ void LetNewKeysOutrunRepair(RandomStream& random, Scenario* scenario) {
   shard.anti_entropy_every = Milliseconds(125);
   shard.anti_entropy_objects = 2;
   shard.scrub_objects = 2;
+  // Without fingerprints only the steps find missed writes, so they must keep up with the new keys.
+  if (damage == RepairSpec::Damage::kMissedWrites && scenario->level == Level::kShards &&
+      scenario->world.old_data_format == 0 && random.Below(2) == 0)
+    scenario->world.old_data_format = 14;
 }
 
 // A writer without a pause is affordable only where links or disks are slow.

@@ -321,8 +321,8 @@ void DrawLargeValuesRun(RandomStream& random, Scenario* scenario) {
                   .anti_entropy_every = Milliseconds(60 << random.Below(2)),
                   .small_value_bytes_max = 1024};
   if (random.Below(2) == 0) {
-    for (const char* name :
-         {"CatchUpQueueBytes", "DonorQueueBytes", "RepairQueueBytes", "UnanimousValueBytes"})
+    for (const char* name : {"CatchUpQueueBytes", "DonorQueueBytes", "RangeQueueBytes",
+                             "RepairQueueBytes", "UnanimousValueBytes"})
       scenario->thresholds[name] = 1024;
   }
   world.link.latency.base = std::min(world.link.latency.base, Milliseconds(5));
@@ -349,6 +349,8 @@ void DrawLargeValuesRun(RandomStream& random, Scenario* scenario) {
   for (FaultRate* rate : {&faults["disk_stalls"], &faults["crashes"], &faults["one_way_links"]}) {
     if (random.Below(2) == 0) *rate = RateOf(500, 600);
   }
+  // In this data format the digests of anti-entropy also list the objects that are being written.
+  if (random.Below(3) == 0) world.old_data_format = 14;
 }
 
 }  // namespace paxosstore::sim
