@@ -150,9 +150,8 @@ void Report(uint32_t nodes, uint32_t keys_of_node) {
   const Traffic idle = cluster.Idle(), replacement = cluster.Replace();
   absl::PrintF("%d nodes: an idle node sends %d messages and %d bytes a second; ", nodes,
                idle.messages * 1000 / idle.ms / nodes, idle.bytes * 1000 / idle.ms / nodes);
-  absl::PrintF("a replacement adds %d messages and %d bytes in %d ms\n",
-               replacement.messages - idle.messages * replacement.ms / idle.ms,
-               replacement.bytes - idle.bytes * replacement.ms / idle.ms, replacement.ms);
+  absl::PrintF("during a replacement all nodes send %d messages and %d bytes in %d ms\n",
+               replacement.messages, replacement.bytes, replacement.ms);
 }
 
 }  // namespace
