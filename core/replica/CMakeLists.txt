@@ -8,7 +8,7 @@ paxosstore_library(core_replica
     objects/element_copy.cc objects/entry_effects.cc objects/inheritance.cc objects/invariants.cc objects/log_writer.cc
     objects/object_forms.cc objects/object_names.cc objects/object_round.cc objects/objects.cc objects/pending_watch.cc
     objects/planted_jitter.cc objects/read_answers.cc objects/resend_budget.cc
-    objects/resident_objects.cc objects/row_table.cc objects/sender.cc
+    objects/resident_objects.cc objects/row_marker.cc objects/row_table.cc objects/sender.cc
     protocol/object_protocol.cc protocol/vote_recovery.cc repair/anti_entropy.cc repair/collector.cc repair/damaged_files.cc
     repair/invariants.cc repair/inventory.cc repair/recovery.cc repair/rejoining.cc repair/scrubber.cc
     ranges/page_writer.cc ranges/range_copies.cc ranges/range_copy.cc ranges/range_donor.cc

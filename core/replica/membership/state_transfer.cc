@@ -5,6 +5,7 @@
 #include "core/base/decision.h"
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
+#include "core/replica/objects/row_marker.h"
 
 namespace paxosstore {
 
@@ -39,8 +40,11 @@ void StateTransfer::Start() {
            "finished that of {}",
            members_->configuration.id, due, last, members_->generations->taken_over);
   if (due.empty()) return Finish();
-  Handler* const handler = this;
-  ranges_.emplace(core_, members_, copies_, ConfirmationRule::kNewMembers, due, handler);
+  MarkManyRows(core_, &objects_->rows, [this, due, run = run_] {
+    if (run != run_) return;
+    Handler* const handler = this;
+    ranges_.emplace(core_, members_, copies_, ConfirmationRule::kNewMembers, due, handler);
+  });
 }
 
 bool StateTransfer::NeedsWork(const EntryStore::Summary& record) const {

@@ -11,6 +11,7 @@
 #include "core/base/planted_bug.h"
 #include "core/base/sometimes.h"
 #include "core/base/threshold.h"
+#include "core/replica/objects/row_marker.h"
 #include "core/replica/ranges/object_versions.h"
 
 namespace paxosstore {
@@ -57,11 +58,21 @@ void AntiEntropy::Start() {
     if (!core_->failed && ComparesRanges() && !core_->backlog.IsFull())
       comparer_.OnInterval(YieldsToOtherWork());
     catches_up_ = comparer_.IsHurrying();
+    if (!core_->failed) MarkRowsAfterWrites();
     if (!core_->failed) scrubber_.Step();
     if (!core_->failed) values_.DropResolved();
     if (!core_->failed) elements_->comparer.CompareSome();
     if (!core_->failed) Start();
   }));
+}
+
+// Marks all rows once the writes have paused for an interval. The regular steps would take minutes
+// for that. While clients write, the next record of a row often makes its mark unnecessary.
+void AntiEntropy::MarkRowsAfterWrites() {
+  const uint64_t now = core_->seam.store->SummaryOfRange(Places()).fingerprint;
+  if (std::exchange(last_fingerprint_, now) == now &&
+      std::exchange(marked_fingerprint_, now) != now)
+    MarkManyRows(core_, &objects_->rows, [] {});
 }
 
 // A single node has no peer to compare with, so it scans its objects once after a start. The keys

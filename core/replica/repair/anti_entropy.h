@@ -82,6 +82,7 @@ class AntiEntropy {
   bool ComparesRanges() const;
   bool YieldsToOtherWork() const;
   void SettleAlone();
+  void MarkRowsAfterWrites();
   void NextStep();
   void BeginRound();
   void Read(VersionDigest digest, size_t left);
@@ -110,6 +111,8 @@ class AntiEntropy {
   // The name of the last object offered to a peer for comparison. Empty if the next step starts
   // again at the first object.
   std::string cursor_;
+  // The fingerprint of the whole store at the last interval, and when its rows were last marked.
+  uint64_t last_fingerprint_ = 0, marked_fingerprint_ = 0;
   // True if the current interval began with a search for missed entries. Its steps then do not
   // start early, because only that search makes the replica healthy.
   bool catches_up_ = false;
