@@ -196,9 +196,13 @@ class Directory {
     friend bool operator<(const Ordered& a, const Ordered& b) {
       if (a.head[0] != b.head[0]) return a.head[0] < b.head[0];
       if (a.head[1] != b.head[1]) return a.head[1] < b.head[1];
-      // Abseil's assertions compare each key with itself, which must not read the name.
-      return a.object != b.object && a.object->name() < b.object->name();
+      return a.object->name() < b.object->name();
     }
+  };
+
+  // With std::less, Abseil searches a node of numbers linearly, which takes more instructions.
+  struct BinarySearchLess {
+    bool operator()(uint64_t a, uint64_t b) const { return a < b; }
   };
 
   // An object with a key that will expire. Equal times are ordered by name, not by address.
@@ -224,7 +228,8 @@ class Directory {
   Objects objects_;
   std::array<absl::flat_hash_set<Cell, Hash, Equal>, kTables> by_name_;  // never iterated
   absl::btree_set<Ordered> in_order_;
-  absl::btree_set<uint64_t> by_place_;  // the place in the upper half, the index in the lower half
+  // Each element has the place in its upper half, and the index in its lower half.
+  absl::btree_set<uint64_t, BinarySearchLess> by_place_;
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated
   // The number of tombstones in each slot. It is empty until there has been one.
