@@ -61,6 +61,7 @@ event { at: "600ms" mistake { name: "late declaration" node: 1 variant: 5 } }
 phases { faults: "1s" grace: "500ms" calm: "200ms" }
 END
 expect KeysMoveDespiteCrashes 0 'mistake: late declaration' run "$work/move.textproto"
+expect InterruptedMovesAreRepeated 0 'All 6 runs passed' campaign "$work/move.textproto" --first-seed 7 --seeds 6 --canary 0 --jobs 1
 expect AnOldCopyIsFound 1 'is back after a key move' run "$work/move.textproto" --bug MovedKeysLeftBehind
 
 cat >"$work/tls.textproto" <<'END'
