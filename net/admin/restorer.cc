@@ -29,10 +29,9 @@ using BackupParts = std::span<const BackupPart>;
 constexpr auto kRestoreClients = THRESHOLD(kRestoreClients, size_t{16});
 // The queued parts are written when they reach this size, and there is one for each connection.
 constexpr auto kRestoreChunkBytes = THRESHOLD(kRestoreChunkBytes, size_t{4} << 20);
-// One CLUSTER RESTORE carries at most this many objects, and this many bytes. All connections
-// together then have fewer than 1,000 writes in flight. With more, a slow node begins to shed load.
-constexpr auto kRestoredTogether = THRESHOLD(kRestoredTogether, size_t{48});
-constexpr auto kRestoredTogetherBytes = THRESHOLD(kRestoredTogetherBytes, size_t{64} << 10);
+// One CLUSTER RESTORE carries at most this many objects, and this many bytes.
+constexpr auto kRestoredTogether = THRESHOLD(kRestoredTogether, size_t{1000});
+constexpr auto kRestoredTogetherBytes = THRESHOLD(kRestoredTogetherBytes, size_t{1} << 20);
 
 absl::Status WriteTogether(StoreClient& store, const std::vector<StoreClient::Words>& commands) {
   ASSIGN_OR_RETURN(const Reply reply, store.DoAll(commands));
@@ -110,12 +109,16 @@ absl::Status RestoreInBulk(StoreClient& store, BackupParts parts) {
   ASSIGN_OR_RETURN(const Reply failed, store.Do(command));
   // A node of version 1.0.0 answers with an error.
   if (failed.kind != Reply::Kind::kArray) return RestoreInOrder(store, parts);
+  std::vector<BackupPart> again;
   for (const Reply& item : failed.items) {
     const auto index = static_cast<size_t>(item.integer);
     if (index >= parts.size()) return absl::InternalError("unexpected reply: " + ToString(failed));
-    RETURN_IF_ERROR(RestoreInOrder(store, parts.subspan(index, 1)));
+    again.push_back(parts[index]);
   }
-  return absl::OkStatus();
+  if (again.size() / 2 < 2) return RestoreInOrder(store, again);
+  // The node may be overloaded, or the parts may be too much for one write to a declared object.
+  RETURN_IF_ERROR(RestoreInBulk(store, BackupParts(again).first(again.size() / 2)));
+  return RestoreInBulk(store, BackupParts(again).subspan(again.size() / 2));
 }
 
 // Returns how many of the first `parts` can be passed to RestoreInBulk.
@@ -133,19 +136,19 @@ size_t CountForBulk(BackupParts parts) {
   return count;
 }
 
-// The parts that one connection writes, independently of all others.
-struct RestoreJob {
-  BackupParts parts;
-  absl::Status (*write)(StoreClient&, BackupParts);
+// The arguments for calls of RestoreInBulk and RestoreInOrder. The calls may run in any order.
+struct RestoreJobs {
+  std::vector<BackupParts> in_bulk, in_order;
 };
 
-std::vector<RestoreJob> DivideIntoJobs(BackupParts parts, bool may_use_bulk) {
-  std::vector<RestoreJob> jobs;
+RestoreJobs DivideIntoJobs(BackupParts parts, bool may_use_bulk) {
+  RestoreJobs jobs;
   while (!parts.empty()) {
     const size_t in_bulk = may_use_bulk ? CountForBulk(parts) : 0;
     size_t count = std::max<size_t>(in_bulk, 1);
     while (count < parts.size() && parts[count].kind == BackupPart::Kind::kLater) ++count;
-    jobs.push_back({parts.first(count), in_bulk > 1 ? RestoreInBulk : RestoreInOrder});
+    std::vector<BackupParts>& list = in_bulk > 1 ? jobs.in_bulk : jobs.in_order;
+    list.push_back(parts.first(count));
     parts = parts.subspan(count);
   }
   return jobs;
@@ -190,25 +193,30 @@ absl::Status Restorer::Add(BackupPart part) {
   return is_full ? Flush() : absl::OkStatus();
 }
 
-// Each client has a thread. After an error, the others stop when they have finished their jobs.
+// The first client sends all bulk commands, because several at once cost the nodes more and can
+// overload them. Each other client has a thread. After an error, no further job begins.
 absl::Status Restorer::Flush() {
   RETURN_IF_ERROR(AskForLimits());
   const std::vector<BackupPart> parts = std::exchange(queued_, {});
   queued_bytes_ = 0;
-  const std::vector<RestoreJob> jobs =
+  const RestoreJobs jobs =
       DivideIntoJobs(parts, /*may_use_bulk=*/limits_reply_->kind != Reply::Kind::kError);
   std::atomic<size_t> next = 0;
   std::atomic<bool> failed = false;
   absl::Status first_error;  // Only the thread that sets `failed` writes this.
+  const auto note = [&](const absl::Status& written) {
+    if (!written.ok() && !failed.exchange(true)) first_error = written;
+  };
+  const auto write_in_order = [&](size_t client) {
+    for (size_t i = next++; i < jobs.in_order.size() && !failed; i = next++)
+      note(RestoreInOrder(clients_[client], jobs.in_order[i]));
+  };
   std::vector<std::unique_ptr<Thread>> threads;
-  for (size_t client = 0; client < std::min(clients_.size(), jobs.size()); ++client) {
-    threads.push_back(system_->StartThread([&, client] {
-      for (size_t i = next++; i < jobs.size() && !failed; i = next++) {
-        const absl::Status written = jobs[i].write(clients_[client], jobs[i].parts);
-        if (!written.ok() && !failed.exchange(true)) first_error = written;
-      }
-    }));
-  }
+  for (size_t client = 1; client < std::min(clients_.size(), jobs.in_order.size()); ++client)
+    threads.push_back(system_->StartThread([&, client] { write_in_order(client); }));
+  for (size_t i = 0; i < jobs.in_bulk.size() && !failed; ++i)
+    note(RestoreInBulk(clients_[0], jobs.in_bulk[i]));
+  write_in_order(0);
   threads.clear();  // waits for the clients
   return first_error;
 }
