@@ -202,8 +202,9 @@ void RangeConfirmation::EndRange() {
   DECISION(kWholeNode, "has confirmed slots {}, and has slots {} left", confirmed_, left_);
   if (rule_ == ConfirmationRule::kNewMembers && PLANTED_BUG(kTakeoverEndsEarly)) left_ = {};
   // The rate limit does not count the objects that clients create meanwhile, or they could keep the
-  // confirmation from ending.
-  const uint64_t counted = std::max(fetched_, std::min(objects_, fetched_ + due_at_start_));
+  // confirmation from ending. It does count those that anti-entropy has fetched first.
+  const uint64_t missed = std::max(fetched_, core_->stats.catch_ups - catch_ups_at_start_);
+  const uint64_t counted = std::max(fetched_, std::min(objects_, due_at_start_ + missed));
   core_->repair.RunAfterObjects(counted - std::exchange(paced_, counted),
                                 Bind(&RangeConfirmation::AfterRange));
 }

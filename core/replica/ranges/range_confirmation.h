@@ -100,6 +100,7 @@ class RangeConfirmation {
   uint64_t objects_ = 0, fetched_ = 0;
   // The number of records that this replica had to confirm when it began.
   uint64_t due_at_start_ = 0;
+  const uint64_t catch_ups_at_start_ = core_->stats.catch_ups;
   // The number of objects to which ShardOptions::inventory_rate has been applied.
   uint64_t paced_ = 0;
   uint64_t polls_ = 0;
