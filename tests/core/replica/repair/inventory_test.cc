@@ -23,7 +23,7 @@ struct ListingReplica : LoneReplica {
 
   // Returns the only query about ranges that was sent, which must have gone to `donor`.
   RangeQuery TakeQuery(NodeId donor) {
-    Run(Microseconds(1));
+    Run(Microseconds(15));
     const auto asked = network.Take<RangeQuery>();
     CHECK_EQ(asked.size(), 1u);
     EXPECT_EQ(asked[0].first, donor);
@@ -35,7 +35,7 @@ struct ListingReplica : LoneReplica {
     if (end == 0) end = query.ranges.back().places.end;
     copies.Receive(donor,
                    RangeReply{query.round, end, {}, {}, std::move(unsettled), /*knows_all=*/true});
-    Run(Microseconds(1));
+    Run(Microseconds(55));  // This is enough for the next steps of repair, but not for a sync.
   }
   std::vector<std::pair<NodeId, ReadQuery>> TakeReads() {
     std::vector<std::pair<NodeId, ReadQuery>> reads;
@@ -125,7 +125,7 @@ TEST(Inventory, LeavesTimeForClientsBetweenItsQuestions) {
   replica.Run(Milliseconds(199));
   replica.inventory.Continue();
   EXPECT_TRUE(replica.network.Take<RangeQuery>().empty());
-  replica.Run(Milliseconds(1));
+  replica.Run(Milliseconds(2));
   EXPECT_EQ(replica.TakeQuery(n3).ranges.at(0).places.begin, kObjectPlaces - kPlacesOfSlot);
 }
 

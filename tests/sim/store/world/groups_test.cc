@@ -209,10 +209,12 @@ TEST(Groups, WhoGetsSlotsBackOwnsNoEntry) {
   Split cluster;
   ASSERT_TRUE(cluster.Change(Kind::kAdd, n4, cluster.moving));
   cluster.RunFor(Milliseconds(100));
-  const std::string key = cluster.Fill(cluster.moving, 1)[0];
+  // The value is too large for a page, so node 1 learns it again through the object's protocol.
+  const std::string value = " " + std::string(20'000, 'v');
+  const std::string key = cluster.Fill(cluster.moving, 1, "SET ", value.c_str())[0];
   cluster.WritesAloneAndReturns(key);
   ASSERT_EQ(cluster.promised_alone, FastBallot(n1));
-  EXPECT_EQ(cluster.Ask(n1, "SET " + key + " w GET"), "\"v\"");
+  EXPECT_EQ(cluster.Ask(n1, "APPEND " + key + " w"), "(integer) 20001");
 }
 
 // Of its group only node 4 has heard that node 7 has joined. Then it forgets that.

@@ -61,6 +61,7 @@ class Growing : public Cluster {
     options.initial_members = 3;
     options.shard->anti_entropy_every = anti_entropy_every;
     options.shard->unanimous_writes = unanimous_writes;
+    options.shard->inventory_rate = 5000;  // A range of a state transfer then has 500 objects.
     return options;
   }
 };
@@ -362,9 +363,6 @@ TEST(Members, ANewOneHearsThoseThatLostADiskBefore) {
 TEST(Members, NoWriteWaitsForATimeOut) {
   Growing cluster;
   ASSERT_EQ(cluster.Ask(n1, "SET k v"), "OK");
-  // A takeover would finish what hangs: it has other things to do first.
-  for (int i = 0; i < 300; ++i)
-    ASSERT_EQ(cluster.Ask(n1, "SET k" + std::to_string(i) + " v"), "OK");
   DiskOptions slower = cluster.options().disk;
   slower.sync_latency.base = Milliseconds(1);
   for (const NodeId node : {n2, n3, n4, n5}) cluster.SetDisk(node, slower);
@@ -378,6 +376,9 @@ TEST(Members, NoWriteWaitsForATimeOut) {
     for (int after = 0; after < 5; after += cluster.At(n1).ChangeMembers(change).ok() ? 1 : 0) {
       ASSERT_LT(write_takes(), Milliseconds(10));
     }
+    // The first query of the state transfer also arrives before the others have adopted the change.
+    ASSERT_TRUE(
+        cluster.RunUntil([&] { return cluster.At(n1).has_taken_over(); }, Milliseconds(40)));
   }
 }
 

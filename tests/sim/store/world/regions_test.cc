@@ -1,4 +1,5 @@
 // Two regions, each the home of half of the slots.
+#include "core/replica/protocol/object_protocol.h"
 #include "sim/store/shards/operator.h"
 #include "tests/core/replica/planted_bug_cases.h"
 #include "tests/sim/store/oracles/played_cluster.h"
@@ -118,6 +119,29 @@ TEST(Regions, SlotsMoveToAnotherContinentWithoutLongDuels) {
   }
 }
 
+// A replica that has not timed a round trip yet infers the distance from its resends.
+TEST(Regions, AProposerThatHadToResendBacksOffAsLong) {
+  Group group;
+  group.nodes = {n1, n2, n3};
+  group.size = 3;
+  ObjectProtocol::Pace pace;
+  pace.answer = Milliseconds(60);
+  pace.backoff = Milliseconds(1);
+  ObjectProtocol protocol(&group, &pace, LogState(), NodeId());
+  ProtocolStep step;
+  protocol.Propose(std::make_shared<Value>(), step, /*unanimous=*/false);
+  for (const uint32_t round : {100u, 200u}) {
+    protocol.OnAlarm(step);
+    PaxosMessage rival;
+    rival.entry = EntryId(1);
+    rival.state.promised = {round, n2};
+    protocol.Receive(n2, rival, step);
+  }
+  const auto& [kind, time] = std::get<ProtocolStep::SetAlarm>(step.actions.back()).wait;
+  EXPECT_TRUE(kind == Wait::Kind::kBackoff);
+  EXPECT_GE(time, pace.answer * 2);
+}
+
 void StartInOneOfTwoRegions(WorldOptions& options) {
   options.nodes = 6;
   options.initial_members = 3;
@@ -153,7 +177,7 @@ TEST(Regions, TheOracleNoticesThatALocalRequestIsPassedOnToTheOtherOne) {
 INSTANTIATE_TEST_SUITE_P(Regions, PlantedBugCases,
                          testing::Values(PlantedBugCase{
                              "kBackoffIgnoresDistance",
-                             "Regions.SlotsMoveToAnotherContinentWithoutLongDuels"}),
+                             "Regions.AProposerThatHadToResendBacksOffAsLong"}),
                          PlantedBugCases::NameOf);
 INSTANTIATE_TEST_SUITE_P(NearRegions, PlantedBugCases,
                          testing::Values(PlantedBugCase{
