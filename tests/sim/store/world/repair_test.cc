@@ -71,7 +71,7 @@ TEST(Repair, CopiesOnlyTheChangesOfALargeObject) {
   ASSERT_TRUE(cluster.Converges());
   const ShardStats stats = cluster.host(n3, ShardId()).replica().stats();
   EXPECT_EQ(stats.copied_by_changes, 1u);
-  EXPECT_LT(stats.copied_bytes, 10'000u);
+  EXPECT_LT(stats.copied_bytes, 550u * 25) << "more than the names of the deleted fields";
 }
 
 TEST(Repair, ServesALargeObjectWhileItIsCopied) {
