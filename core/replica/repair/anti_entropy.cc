@@ -302,7 +302,6 @@ void AntiEntropy::EndStep() {
       cursor_, found, inventory_->FetchesAll());
   // Do not overtake the inventory, which obeys the rate limit that the operator has set.
   if (inventory_->FetchesAll() && !PLANTED_BUG(kInventoryOvertaken)) return;
-  if (catches_up_) return;
   const bool much =
       !round_.found_little || !FewDiffer(found, 0) || (found > 0 && BUGGIFY(kHurryForOne));
   // New keys may be created faster than the regular steps cover them. The round would then never
@@ -318,9 +317,11 @@ void AntiEntropy::HurryOn() {
   SOMETIMES(kAntiEntropyHurried);
   step_.hurried = true;
   core_->seam.store->Barrier(core_->IfDurable([this, number = step_.number] {
-    core_->repair.Run([this, number] {
+    const auto next = [this, number] {
       if (number == step_.number) NextStep();
-    });
+    };
+    if (!std::exchange(catches_up_, false)) return core_->repair.Run(next);
+    core_->seam.executor->After(core_->options.anti_entropy_every / 2, core_->Guarded(next));
   }));
 }
 

@@ -113,8 +113,8 @@ class AntiEntropy {
   std::string cursor_;
   // The fingerprint of the whole store at the last interval, and when its rows were last marked.
   uint64_t last_fingerprint_ = 0, marked_fingerprint_ = 0;
-  // True if the current interval began with a search for missed entries. Its steps then do not
-  // start early, because only that search makes the replica healthy.
+  // True if the current interval began with a search for missed entries. Early steps then wait for
+  // half an interval, because only that search makes the replica healthy.
   bool catches_up_ = false;
   // The state of the latest step, which compares one page of objects with other replicas.
   struct {
