@@ -348,7 +348,13 @@ TEST(ForwardedWaiters, DoNotReadTheirKeyAfterAWriteToAnother) {
   constexpr uint64_t kWrites = 20;
   Cluster cluster(6);
   cluster.RunFor(Seconds(1));
-  for (uint32_t node = 1; node <= 6; ++node) cluster.Begin(NodeId(node), "BLPOP {t}queue 2");
+  for (const NodeId node : cluster.nodes()) {
+    Request request;
+    request.object = "t";
+    request.waiter = node.value();
+    request.commands = {std::get<model::Command>(model::ParseCommand({"BLPOP", "{t}queue", "2"}))};
+    cluster.HostOf(node, "t").Submit(std::move(request), [](const Result&) {});
+  }
   cluster.RunFor(Milliseconds(50));
   const uint64_t before = cluster.stats().reads;
   for (uint64_t i = 0; i < kWrites; ++i) {
