@@ -56,7 +56,15 @@ void Expiry::RemoveExpired() {
         due.push_back({std::string(name), ShouldRemove(name, now_s - first_s)});
       });
   const uint64_t bytes_max = objects_->resident().bytes() + kLoadedBytesMax;
-  (void)CROSSES(kExpiredObjects, due.size() >= core_->options.expire_objects);
+  if (CROSSES(kExpiredObjects, due.size() >= core_->options.expire_objects)) {
+    // In a backlog, progress is tracked before keys are overdue. Once replicas compete, the last
+    // writer wins most entries, so the preferred replica could no longer show any progress.
+    for (const auto& [name, ours] : due) {
+      if (ours) continue;
+      std::optional<std::string>& oldest = progress_[members_->Preferred(name)].oldest;
+      if (!oldest.has_value()) oldest = name;
+    }
+  }
   for (const auto& [name, ours] : due) {
     if (CROSSES(kExpiryLoadedBytes, objects_->resident().bytes() > bytes_max)) return;
     Object* object = objects_->Get(name);
