@@ -96,6 +96,8 @@ std::vector<Message> AllKinds() {
   all.emplace_back(CompareQuery{});
   all.emplace_back(CompareReply{});
   all.emplace_back(Heartbeat{});
+  // In the kept messages of protocols 7 and 8, this heartbeat has fields that are now reserved.
+  all.emplace_back(Heartbeat{});
   Request request;
   request.object = "k";
   request.commands.push_back(std::get<model::Command>(model::ParseCommand({"SET", "k", "v\n"})));

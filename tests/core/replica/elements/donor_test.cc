@@ -121,6 +121,7 @@ TEST(Donor, GivesNothingOfACopyThatIsNotDurable) {
 
   const auto given = [&replica] {
     replica.elements.donor.Receive(n3, ElementsQuery{"k", 9, EntryId(5), {}, {}, ""});
+    replica.Run(Milliseconds(1));
     return NamesIn(replica.network.Take<ElementsReply>().at(0).second);
   };
   EXPECT_EQ(given(), "");
