@@ -60,7 +60,7 @@ void World::SeparateRegions() {
 void World::OnSend(NodeId from, ShardId shard, NodeId to, const Frame& frame) {
   const auto& message = static_cast<const Message&>(*frame);
   const Hop hop{from, shard, to};
-  if (world_options_.guests == nullptr) SpendOnMessage(message);
+  SpendOnMessage(message);
   const auto trace = [&](const Message& one) {
     if (tracing()) Trace("n" + ToString(from) + " -> n" + ToString(to) + "  " + ToString(one));
   };

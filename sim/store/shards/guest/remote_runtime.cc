@@ -6,6 +6,7 @@
 #include "core/base/check.h"
 #include "core/base/status_macros.h"
 #include "sim/store/shards/guest/terms.h"
+#include "sim/store/shards/wire_size.h"
 
 namespace paxosstore::sim {
 namespace {
@@ -164,6 +165,7 @@ void RemoteDisk::SyncDirectory(Done done) {
 
 void RemoteNetwork::Send(NodeId to, Frame frame) {
   const auto& message = static_cast<const Message&>(*frame);
+  SpendOnMessage(message);  // The share of repair must see the same costs as without guests.
   if (!IsInProtocol(message, link_->wire_version())) return;
   guest::Send* const send = link_->Add()->mutable_send();
   send->set_to(to.value());
