@@ -150,6 +150,9 @@ TEST_F(EndPhases, AnIdleClusterRemovesItsTombstones) {
 TEST_F(EndPhases, MissedWritesAreRepairedWhileKeysAreCreated) {
   MakeRoundsSlow();
   DamageWhileKeysAreCreated(RepairSpec::Damage::kMissedWrites);
+  EXPECT_EQ(FirstFailure(ShortOrNightly(1, 4)), "");
+  // Only without fingerprints does the repair depend on the rounds in the order of names.
+  scenario_.world.old_data_format = 14;
   ExpectFailsOnlyWith("AntiEntropyChasesNewKeys");
 }
 
