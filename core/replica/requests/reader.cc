@@ -37,6 +37,18 @@ bool NamesExpiredKey(Object& object, const Request& request) {
   });
 }
 
+void TurnIntoWrite(Op& op) {
+  op.writes = true;
+  // A read is safe to repeat, so its request id is dropped. A write with an id always gets a
+  // log entry, even if another replica deletes the expired key first. That needless entry would
+  // abort the transactions that watch the key.
+  Request& request = op.request;
+  if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) {
+    SOMETIMES_IF(request.id.client != ClientId(0), kReadDroppedItsId);
+    request.id = {};
+  }
+}
+
 }  // namespace
 
 void Reader::Start(Object& object, std::vector<OpPtr> ops) {
@@ -173,15 +185,7 @@ bool Reader::EvaluateAll(Object& object, std::vector<OpPtr>& ops) {
       // have to wait for it.
       SOMETIMES(kReadBecameWrite);
       DECISION(object.name, "turns {} into a write: it changes the object", (*op)->request);
-      (*op)->writes = true;
-      // A read is safe to repeat, so its request id is dropped. A write with an id always gets a
-      // log entry, even if another replica deletes the expired key first. That needless entry would
-      // abort the transactions that watch the key.
-      Request& request = (*op)->request;
-      if (std::ranges::none_of(request.commands, &model::Command::MayWrite)) {
-        SOMETIMES_IF(request.id.client != ClientId(0), kReadDroppedItsId);
-        request.id = {};
-      }
+      TurnIntoWrite(**op);
       object.ForgetDecoded();
       put_back(op);
       return true;
