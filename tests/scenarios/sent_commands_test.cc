@@ -151,6 +151,8 @@ TEST_F(SentCommands, StockWorkloadsDrawAll) {
     }
   }
   Note(Words{"client", "once", "again"});  // Only a retry has this word, so only a run shows it.
+  // The operator sends these words with `paxosctl move-keys`.
+  for (const char* word : {"start", "status"}) Note(Words{"cluster", "movekeys", word});
   EXPECT_EQ(Missing(), "")
       << "add these to the grammar in sim/store/clients/workload/commands, or to kNotSent";
   for (const auto& [name, reason] : kNotSent)

@@ -26,7 +26,7 @@ from shown_commands import PROGRAM, abridged, all_sessions, documents, rewrite  
 
 ROOT = os.getcwd()
 PORT = free_port()  # of node 1, where a transcript starts a cluster; only README.md does
-OF_OTHERS = {"systemctl"}  # may be shown, and is not looked into
+OF_OTHERS = {"systemctl", "redis-server", "until"}  # may be shown, and is not looked into
 # Documents say thousands, and minutes. Here a few do.
 SMALLER = ((r"--seeds \d+", "--seeds 3"), (r"--time \w+", "--time 1s"), (r"(paxsim campaign(?!.* --(?:seeds|time)).*)", r"\1 --seeds 3"),
            (r"(paxsim explore)$", r"\1 --writers 1"),
