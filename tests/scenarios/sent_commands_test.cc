@@ -31,7 +31,9 @@ namespace {
 
 // Maps what is not sent to the reason. A name is a command, a command with one of its words, such
 // as "zadd gt", or a word of any command, such as "* gt".
-const std::map<std::string, const char*> kNotSent = {};
+const std::map<std::string, const char*> kNotSent = {
+    {"* start", "only the operator sends it, with `paxosctl move-keys`"},
+    {"* status", "only the operator sends it, with `paxosctl move-keys`"}};
 
 // A campaign of 1,000 runs has about this many of each swarm, or more.
 constexpr uint64_t kStockSeeds = 400;
@@ -151,8 +153,6 @@ TEST_F(SentCommands, StockWorkloadsDrawAll) {
     }
   }
   Note(Words{"client", "once", "again"});  // Only a retry has this word, so only a run shows it.
-  // The operator sends these words with `paxosctl move-keys`.
-  for (const char* word : {"start", "status"}) Note(Words{"cluster", "movekeys", word});
   EXPECT_EQ(Missing(), "")
       << "add these to the grammar in sim/store/clients/workload/commands, or to kNotSent";
   for (const auto& [name, reason] : kNotSent)
