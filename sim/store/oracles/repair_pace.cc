@@ -26,6 +26,10 @@ class RepairPaceRules final : public Oracle {
     for (const ShardId shard : cluster().shards()) replicas_.erase({node, shard});
   }
 
+  void OnOpened(ObservedReplica& self) override {
+    replicas_[{self.node(), self.shard_id()}].opened_at = Now();
+  }
+
   void OnMembers(NodeId node, ShardId shard, const Configuration&) override {
     replicas_[{node, shard}].members_since = Now();
   }
@@ -49,6 +53,7 @@ class RepairPaceRules final : public Oracle {
       return;
     }
     Peer& peer = peers[hop.from];
+    if (Now() - peer.heard_at > settings_.heartbeat_every * 5 / 4) peer.silence_ended_at = Now();
     peer.heard_at = Now();
     const bool helps = beat->hears && beat->votes;
     if (!helps || !peer.helps_since.has_value())
@@ -56,6 +61,8 @@ class RepairPaceRules final : public Oracle {
   }
 
   void OnSend(const Hop& hop, const Message& message) override {
+    if (const auto* query = std::get_if<RangeQuery>(&message.body); query && !query->confirms)
+      return CheckSmallPage(hop, message, *query);
     const auto* digest = std::get_if<VersionDigest>(&message.body);
     if (digest == nullptr || digest->kind == VersionDigest::Kind::kExceptions) return;
     Replica& replica = replicas_[{hop.from, hop.shard}];
@@ -72,7 +79,7 @@ class RepairPaceRules final : public Oracle {
  private:
   // What the last heartbeat of another member has said.
   struct Peer {
-    Instant heard_at;
+    Instant heard_at, silence_ended_at;
     // Since this time, all heartbeats of the member have said that it votes and receives this
     // replica's messages.
     std::optional<Instant> helps_since;
@@ -83,7 +90,7 @@ class RepairPaceRules final : public Oracle {
     uint64_t round = 0;
     std::set<NodeId> told;
     std::optional<Instant> last_step_at, step_before_at;
-    Instant members_since;
+    Instant opened_at, members_since;
   };
 
   bool IsFresh(const Peer& peer) const {
@@ -111,6 +118,23 @@ class RepairPaceRules final : public Oracle {
         Now() - *third_last < settings_.anti_entropy_every / 2) {
       FailSend(hop, "runs anti-entropy ahead of its own inventory", message);
     }
+  }
+
+  // Checks rule 2 for pages. Any earlier interval may have set the size of a page, so all members
+  // must have been able to help since before the first one.
+  void CheckSmallPage(const Hop& hop, const Message& message, const RangeQuery& query) {
+    if (cluster().replica(hop.from, hop.shard).generations().knows_all) return;
+    Replica& replica = replicas_[{hop.from, hop.shard}];
+    const Instant since = replica.opened_at + settings_.anti_entropy_every / 2;
+    Exemption exemption = FindReasonToHurry(hop, replica, since);
+    for (const auto& [node, peer] : replica.peers) {
+      if (peer.silence_ended_at > since) exemption = "a member has been silent";
+    }
+    if (MadeRareChoice(cluster(), replica.opened_at - Milliseconds(2),
+                       {RareChoice::kAntiEntropyAtOnce}))
+      exemption = kRareChoiceMade;
+    if (Judges(tally("inventory first"), exemption) && query.limit > settings_.anti_entropy_objects)
+      FailSend(hop, "asks for large pages ahead of its own inventory", message);
   }
 
   Exemption FindReasonToHurry(const Hop& hop, Replica& replica, Instant since) {
