@@ -267,25 +267,39 @@ bool Directory::GoesOn(const ObjectLogState& from, const ObjectLogState& to) {
   return to.promised >= from.promised && to.accepted >= from.accepted;
 }
 
-// Does the work of Update for the usual write of a known string, in which a simple vote becomes the
-// chosen entry and another one follows. Returns false, and changes nothing, in any other case.
+// Does the work of Update for the usual records of a known string: a simple vote is cast, or
+// becomes the chosen entry, or both. Returns false, and changes nothing, in any other case.
 bool Directory::AdvanceSimpleVote(Object& object, const ObjectLogState& next) {
-  const ValueRef& replaced = object.chosen_value_;
-  const bool was_simple = object.vote_.replica != NodeId() && object.fingerprint_ != 0 &&
+  const ValueRef& chosen = object.chosen_value_;
+  const bool was_simple = object.fingerprint_ != 0 && object.pending_ == nullptr &&
                           !object.tombstone_ && !object.recovering_ && !object.keeps_ &&
-                          replaced.expiry == Value::Expiry();
-  if (!was_simple || loading_) return false;
-  if (next.chosen != object.chosen_.Next() || next.chosen_value.at != object.newest_) return false;
-  if (!HasSimpleVote(next) || next.accepted_value.live_keys == 0 || next.recovering) return false;
+                          chosen.elements == Value::Elements::kNone &&
+                          chosen.expiry == Value::Expiry();
+  if (!was_simple || loading_ || next.recovering) return false;
+  const bool had_vote = object.vote_.replica != NodeId();
+  const bool has_vote = HasSimpleVote(next) && next.accepted_value.live_keys > 0;
+  if (!has_vote && (!had_vote || HasPendingEntry(next))) return false;
+  // Of the object's two records, only the one that holds its newest value stays live.
+  const Location& stays = had_vote ? object.newest_ : chosen.at;
+  const Location& goes = had_vote ? chosen.at : object.newest_;
+  if (next.chosen.value() != object.chosen_.value() + had_vote || next.chosen_value.at != stays)
+    return false;
+  if (had_vote != has_vote && PLANTED_BUG(kPromiseNotLive)) return false;
   CHECK(next.fingerprint != 0);
 
   const uint32_t slot = SlotOfObject(object.name());
-  summaries_.AddToFingerprint(slot, next.fingerprint - object.fingerprint_);
-  const int64_t more = int64_t{next.chosen_value.live_keys} - replaced.live_keys;
+  if (had_vote == has_vote) {
+    summaries_.AddToFingerprint(slot, next.fingerprint - object.fingerprint_);
+  } else {
+    summaries_.Replace({slot, object.index_},
+                       {.fingerprint = object.fingerprint_, .objects = 1, .votes = had_vote},
+                       {.fingerprint = next.fingerprint, .objects = 1, .votes = has_vote});
+  }
+  const int64_t more = int64_t{next.chosen_value.live_keys} - chosen.live_keys;
   if (more != 0) live_keys_.Add(slot, more);
-  if (replaced.present() && replaced.at != object.newest_) usage_.Remove(replaced.at);
+  if (chosen.present() && goes != stays) usage_.Remove(goes);
   usage_.Add(next.newest);
-  object.newest_released_ = false;
+  if (had_vote) object.newest_released_ = false;
   object.dropped_earlier_ = true;
   object.Set(next);
   return true;
