@@ -141,13 +141,6 @@ std::vector<Message> AllKinds() {
   all.emplace_back(reply);
   request.id.token = UINT64_MAX;
   all.emplace_back(ForwardQuery{2, request, {}, {}, {{UINT64_MAX, 3}}});
-  const ObjectVersion voted{"k", EntryId(3), UINT64_MAX};
-  all.emplace_back(VersionDigest{7, "", "", {voted}, {}, VersionDigest::Kind::kVotes});
-  all.emplace_back(VersionDigestReply{7, 0, "", {voted}});
-  all.emplace_back(
-      RangeQuery{8, {{{1, 5}, 0}, {{5, kObjectPlaces}, std::nullopt}}, {voted}, 9, true});
-  all.emplace_back(
-      RangeReply{8, 6, {0, 2}, {{"k", EntryId(4), "v", "e"}, {"", EntryId(1)}}, {"l"}, true, true});
   all.emplace_back(
       ForwardReply{2, {Outcome::kRefused, {}, {}, "new", false, 4}, false, {}, {{5, 6}}});
   all.emplace_back(RejoinQuery{5, Generation(3), 0, Generation(2), UINT64_MAX});
@@ -184,6 +177,13 @@ std::vector<Message> AllKinds() {
   request.waiter = 0;
   request.unchanged.clear();
   all.emplace_back(ForwardQuery{2, request, {}, {}, {{UINT64_MAX, 3}}});
+  const ObjectVersion voted{"k", EntryId(3), UINT64_MAX};
+  all.emplace_back(VersionDigest{7, "", "", {voted}, {}, VersionDigest::Kind::kVotes});
+  all.emplace_back(VersionDigestReply{7, 0, "", {voted}});
+  all.emplace_back(
+      RangeQuery{8, {{{1, 5}, 0}, {{5, kObjectPlaces}, std::nullopt}}, {voted}, 9, true});
+  all.emplace_back(
+      RangeReply{8, 6, {0, 2}, {{"k", EntryId(4), "v", "e"}, {"", EntryId(1)}}, {"l"}, true, true});
   return all;
 }
 
