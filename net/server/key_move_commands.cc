@@ -16,14 +16,46 @@ namespace {
 
 using model::Reply;
 
-// Answers with the number of committed moves, from a linearizable read.
-OptionalReply CountKeyMoves(ServerCall& call) {
+Request DeclarationRecordRead() {
   Request request;
   request.object = kDeclarationsObject;
   request.commands.push_back(std::get<model::Command>(model::ParseCommand({"GET", "record"})));
+  return request;
+}
+
+bool IsMemberOfFirstShard(const NodeFacts& node) {
+  if (node.holders.members.empty())
+    return node.placement->InitialMembersOf(ShardId()).Find(node.self) != nullptr;
+  return node.holders.Find(node.self) != nullptr;
+}
+
+Reply KeysMovedError(Outcome outcome) {
+  return OutcomeError({outcome, {}, EntryId(), "keys were moving to another object"}, true);
+}
+
+// Answers with `reply` if a linearizable read shows `moves` committed moves, and no copy under way.
+void AnswerUnlessRecordShowsMove(Backend* backend, uint64_t moves, Outcome outcome, Reply reply,
+                                 Answer answer) {
+  auto done = [backend, moves, outcome, reply = std::move(reply),
+               answer = std::move(answer)](Result result) mutable {
+    if (result.outcome != Outcome::kOk) {
+      result.outcome = outcome;
+      return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
+    }
+    const DeclarationRecord record =
+        DecodeDeclarationRecord(result.replies.at(0).text).value_or(DeclarationRecord());
+    if (record.committed_moves != moves || (record.move.has_value() && record.next.has_value()))
+      reply = KeysMovedError(outcome);
+    std::move(answer)(std::move(reply));
+  };
+  backend->Submit(DeclarationRecordRead(), std::move(done));
+}
+
+// Answers with the number of committed moves, from a linearizable read.
+OptionalReply CountKeyMoves(ServerCall& call) {
   Backend* const backend = call.core.backend;
   backend->Submit(
-      std::move(request), [backend, answer = call.client.Defer()](Result result) mutable {
+      DeclarationRecordRead(), [backend, answer = call.client.Defer()](Result result) mutable {
         if (result.outcome != Outcome::kOk)
           return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
         const auto record = DecodeDeclarationRecord(result.replies.at(0).text);
@@ -50,12 +82,16 @@ OptionalReply ClusterMoveKeys(ServerCall& call) {
 }
 
 Answer DeferUnlessKeysMove(ServerCall& call, Outcome outcome) {
-  const DeclarationStatus* const status = &call.core.node.declarations;
-  return [status, outcome, moves = status->committed_moves,
+  const NodeFacts* const node = &call.core.node;
+  return [node, outcome, backend = call.core.backend, moves = node->declarations.committed_moves,
+          was_member = IsMemberOfFirstShard(*node),
           answer = call.client.Defer()](Reply reply) mutable {
-    if (status->committed_moves != moves || status->state == "moving")
-      reply = OutcomeError({outcome, {}, EntryId(), "keys were moving to another object"}, true);
-    std::move(answer)(std::move(reply));
+    if (node->declarations.committed_moves != moves || node->declarations.state == "moving")
+      reply = KeysMovedError(outcome);
+    if (reply.kind == Reply::Kind::kError || (was_member && IsMemberOfFirstShard(*node)))
+      return std::move(answer)(std::move(reply));
+    // A move waits only for the members, so it may begin and end between two polls of another node.
+    AnswerUnlessRecordShowsMove(backend, moves, outcome, std::move(reply), std::move(answer));
   };
 }
 
