@@ -79,8 +79,11 @@ class ImportJob {
     ASSIGN_OR_RETURN(const NodeInfo after, SourceInfo());
     // Saving a snapshot resets this counter to 0.
     const std::string changes = "rdb_changes_since_last_save";
-    if (after.Number(changes) != before.Number(changes) && after.Number(changes) != 0)
+    if (after.Number(changes) != before.Number(changes) && after.Number(changes) != 0) {
       Report("the source was written meanwhile; stop its writers, and start over");
+    } else if (after.Number("rdb_saves") != before.Number("rdb_saves")) {
+      Report("the source saved a snapshot meanwhile, so writes cannot be ruled out; run --verify");
+    }
     progress_.Clear();
     Print(system_, "%u keys %s, %u problems\n", keys_, verify ? "compared" : "copied", problems_);
     return problems_ > 0 ? kDamaged : kSound;
