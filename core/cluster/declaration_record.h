@@ -9,8 +9,8 @@
 //   the number of requests, and for each its node and its checksum
 //   the number of paused nodes, and their ids
 //   for each token floor, the name of its object and its value
-//   if a key move is in progress or was ever committed: an empty string, and the committed moves
-//   if one is in progress: its id, its mover, and its targets in the form of the agreed objects
+//   if a key move is in progress or was ever committed: an empty string, and `committed_moves`
+//   if a key move is in progress: the fields of KeyMove, with `targets` encoded like `agreed`
 #ifndef PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
 #define PAXOSSTORE_CORE_CLUSTER_DECLARATION_RECORD_H_
 

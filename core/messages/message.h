@@ -117,7 +117,8 @@ struct ListQuery {
   // If set, objects are listed in hash order, starting at this hash position (core/base/place.h),
   // and `after` is empty. Binaries before protocol version 6 ignore this field.
   std::optional<uint32_t> from_place = {};
-  // If `end_place` is not 0, the asker's own page ends there, and its range has this fingerprint
+  // If `end_place` is not 0, the sender's own page ends before that place, and `fingerprint` is the
+  // sender's fingerprint of the places from `from_place` up to there
   // (core/replica/requests/listed_types.h). Older binaries ignore both fields.
   uint32_t end_place = 0;
   uint64_t fingerprint = 0;

@@ -30,8 +30,9 @@ struct ObjectPage {
   // The names of the objects on this page, in ascending order. If `types` is not empty, they are in
   // hash order instead.
   std::vector<std::string> objects;
-  // This is empty, or has a text for each object. A text that is not empty is the result of a
-  // consistent read: the object's only key has the object's name and this type, as TYPE reports it.
+  // The key type of each object, or an empty list. An empty string means that the type is unknown.
+  // Any other string is the result of a consistent read: the object's only key has the object's
+  // name and this type, as TYPE reports it.
   std::vector<std::string_view> types;
   // In a listing in name order, the name after which the next page starts.
   std::string upto;

@@ -39,8 +39,9 @@ struct RangeQuery {
   uint64_t round = 0;
   // The ranges are not empty, do not overlap, and are in ascending order.
   std::vector<Range> ranges;
-  // The records of the listed ranges. With `confirms` it also has the default object of each slot
-  // that a range covers only in part.
+  // The sender's version of each object that it stores in the ranges without a fingerprint. If
+  // `confirms` is set, the list also has the default object of each slot that a range covers only
+  // in part.
   std::vector<ObjectVersion> versions;
   // The approximate maximum number of objects that the reply may name.
   uint32_t limit = 0;
@@ -63,7 +64,7 @@ struct RangeReply {
     friend bool operator==(const Entry&, const Entry&) = default;
   };
   uint64_t round = 0;
-  // The reply covers the queried places before this one.
+  // The reply covers only those queried places that are less than `end`.
   uint32_t end = 0;
   // The indexes of the ranges whose fingerprints the donor does not confirm, in ascending order.
   // The reply says nothing else about these ranges.

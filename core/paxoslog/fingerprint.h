@@ -40,15 +40,15 @@ struct RangeSummary {
 
   uint64_t fingerprint = 0;
   uint32_t objects = 0;
-  // This many objects have an accepted value that the store does not know to be chosen.
+  // The number of objects with an accepted value that the store does not know to be chosen.
   uint32_t votes = 0;
-  // This many objects have a promise but no accepted value.
+  // The number of objects with a promise but no accepted value.
   uint32_t promises = 0;
-  // On this many objects the replica may have forgotten votes.
+  // The number of objects on which the replica may have forgotten votes.
   uint32_t recovering = 0;
-  // This many objects are missing from `fingerprint`, because their values have yet to be read.
+  // The number of objects that `fingerprint` omits, because their values have yet to be read.
   uint32_t unknown = 0;
-  // The newest values of this many objects have elements, which a storage engine holds.
+  // The number of objects whose newest value has elements, which a storage engine holds.
   uint32_t with_elements = 0;
 };
 

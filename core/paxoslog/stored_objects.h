@@ -37,7 +37,8 @@ class StoredObjects {
     // The object's parts of Counts::live_keys and Counts::expiring_keys.
     uint32_t newest_keys = 0, newest_expiring_keys = 0;
     bool voted = false;  // A value is accepted at chosen+1.
-    // This is 0 if the object has no value, or if it counts in RangeSummary::unknown.
+    // The object's fingerprint. It is 0 if the object has no value, or if the value has yet to be
+    // read (RangeSummary::unknown).
     uint64_t fingerprint = 0;
   };
   virtual void Visit(std::string_view after, size_t limit,
@@ -47,8 +48,8 @@ class StoredObjects {
   // place `from`, until `visit` returns false.
   virtual void VisitByPlace(uint32_t from, absl::FunctionRef<bool(const Summary&)> visit) const = 0;
 
-  // Summarizes the objects in `range`. The cost of whole slots does not depend on their objects. In
-  // a slot that the range covers only in part, the objects of that part are visited.
+  // Summarizes the objects in `range`. The cost for a whole slot does not depend on its number of
+  // objects. In a slot that the range covers only in part, the objects of that part are visited.
   virtual RangeSummary SummaryOfRange(Places range) const = 0;
   // Visits the objects in `range` that are pending or recovering, in the order of their places,
   // until `visit` returns false. The cost is proportional to the number of such objects in the

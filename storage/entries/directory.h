@@ -214,7 +214,7 @@ class Directory {
     }
   };
 
-  // Both return false if `visit` has returned false.
+  // These two functions return false if `visit` has returned false.
   bool VisitRange(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
   bool VisitUnsettledOfSlot(Places range, absl::FunctionRef<bool(const Object&)> visit) const;
   bool AdvanceSimpleVote(Object& object, const ObjectLogState& next);
@@ -228,7 +228,7 @@ class Directory {
   Objects objects_;
   std::array<absl::flat_hash_set<Cell, Hash, Equal>, kTables> by_name_;  // never iterated
   absl::btree_set<Ordered> in_order_;
-  // Each element has the place in its upper half, and the index in its lower half.
+  // Each element has an object's place in its upper 32 bits, and its index in the lower 32 bits.
   absl::btree_set<uint64_t, BinarySearchLess> by_place_;
   absl::btree_set<Expiring> by_expiry_;
   absl::flat_hash_map<const Object*, KeptEntries> kept_;  // looked up, never iterated

@@ -31,7 +31,8 @@ struct ObjectLogState {
   // The newest record. Only this record holds the promise and says what is chosen.
   Location newest;
   bool recovering = false;  // this replica may have forgotten votes on it; then nothing is pending
-  // This is FingerprintOf the newest value, or 0 if there is no value or its id has not been read.
+  // The object's fingerprint (core/paxoslog/fingerprint.h). It is 0 if the object has no value, or
+  // if the id of its newest value has not been read.
   uint64_t fingerprint = 0;
 
   const ValueRef& newest_value() const {

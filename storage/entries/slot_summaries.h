@@ -39,13 +39,15 @@ class SlotSummaries {
 
   // Replaces the SummaryOfState of an object. An empty summary stands for an absent object.
   void Replace(ObjectId object, const RangeSummary& before, const RangeSummary& after);
-  // Does the same faster, for an object that is present and whose counts stay the same.
+  // A faster form of Replace, for a change that affects only the fingerprint of an existing object.
   void AddToFingerprint(uint32_t slot, uint64_t difference) {
     Block& block = *blocks_[slot / kSlotsInBlock];
     block.sum.fingerprint += difference;
     block.slots[slot % kSlotsInBlock].sum.fingerprint += difference;
   }
-  // These two follow the size of the directory. The object at the last index must be absent.
+  // Call AddIndex when the directory grows by one object, and RemoveIndex when it shrinks. Before
+  // RemoveIndex, the summary of the object at the last index must have been replaced by an empty
+  // one.
   void AddIndex() { links_.emplace_back(); }
   void RemoveIndex() { links_.pop_back(); }
 
@@ -76,7 +78,7 @@ class SlotSummaries {
 
   // A block is null until one of its slots has had an object.
   std::array<std::unique_ptr<Block>, kSlots / kSlotsInBlock> blocks_;
-  // The element with the index of an unsettled object names its neighbours in the slot's list.
+  // For the unsettled object with index i, links_[i] has its neighbours in its slot's list.
   BlockVector<Links> links_;
 };
 

@@ -1,9 +1,10 @@
 // Decides for how long an object's deletions are kept for replicas that are behind. Only deletions
 // need this: the record of a live element always shows the entry that wrote it.
 //
-// Deletions are counted in two periods. When those of the newer period exceed a sixteenth of the
-// object's size, the older period is forgotten and a new one begins. A period lasts at least
-// LsmOptions::changes_kept entries. An object without deletions thus forgets nothing.
+// An object's recent log entries are divided into two consecutive periods. When the bytes of the
+// deletions in the newer period exceed a sixteenth of the object's size, the older period is
+// forgotten and a new one begins. A period lasts at least LsmOptions::changes_kept entries. An
+// object without deletions thus forgets nothing.
 #ifndef PAXOSSTORE_STORAGE_LSM_RETENTION_H_
 #define PAXOSSTORE_STORAGE_LSM_RETENTION_H_
 

@@ -22,8 +22,8 @@ struct ShardCore;
 
 class RepairShare {
  public:
-  // Counts the time until its destruction as repair, which delays the next step. It is for repair
-  // work outside a step, such as in the handler of a message. Meters may nest.
+  // A Meter counts its own lifetime as time spent on repair, which delays the next step. It is for
+  // repair work outside a step, such as in the handler of a message. Meters may nest.
   class Meter {
    public:
     explicit Meter(RepairShare* share);
@@ -69,7 +69,7 @@ class RepairShare {
   Instant due_at_;
   // Whether NoteClient was called since the timer last fired.
   bool has_served_client_ = false;
-  // The time from which the shard counts as unused, unless it serves another client.
+  // The time from which the shard counts as having no clients, unless it serves one before then.
   Instant unused_at_;
   // The number of nested meters, and the time at which the outermost one was created.
   int meters_ = 0;

@@ -20,7 +20,7 @@ class Donor {
   // the send queue to `from` is long.
   void Receive(NodeId from, const ElementsQuery& query);
 
-  // Checks that queries wait only while steps of repair do.
+  // Checks that a query is queued here only while the RepairShare has a step queued.
   void CheckInvariants() const;
 
  private:

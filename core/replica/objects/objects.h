@@ -34,7 +34,8 @@ class ObjectListener {
   virtual void OnLoaded(Object& /*object*/) {}
   // The object has a newer chosen entry.
   virtual void OnChosen(Object& /*object*/) {}
-  // The skip value `id` has moved the row `name` on to `version`. No Object may be loaded here.
+  // A skip value (Value::skip_to) with the proposal id `id` was chosen for the row `name`, whose
+  // version is now `version`. The listener must not load any Object during this call.
   virtual void OnRowSkipped(std::string_view /*name*/, EntryId /*version*/, ProposalId /*id*/) {}
   // The object is still in memory, but its slot has moved to other nodes.
   virtual void OnMovedAway(Object& /*object*/) {}

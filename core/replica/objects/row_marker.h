@@ -1,8 +1,10 @@
-// Writes the chosen marks of all rows (RowTable::Mark) in steps of background repair.
+// Records in the log which votes of rows are known to be chosen. Such a record is called a chosen
+// mark (RowTable::Mark). The work is done in steps of background repair.
 //
 // Until a row is marked, the store counts its value as an undecided vote. Each confirmation of its
-// range then has to look it up, and a crash leaves it to be settled. The marker goes through the
-// rows in the order of their memory, which costs less than a single visit in the order of places.
+// range then has to look it up, and a crash leaves it to be settled. MarkManyRows visits the rows
+// in the order in which they lie in memory, which is faster than visiting them in the order of
+// their places.
 #ifndef PAXOSSTORE_CORE_REPLICA_OBJECTS_ROW_MARKER_H_
 #define PAXOSSTORE_CORE_REPLICA_OBJECTS_ROW_MARKER_H_
 
@@ -11,8 +13,8 @@
 
 namespace paxosstore {
 
-// Marks the rows in one pass, and then calls `done`. Rows that change meanwhile may be missed. If
-// there are too few votes for a pass to be worthwhile, it calls `done` at once.
+// Visits each row once to write its chosen mark, and then calls `done`. Rows that change meanwhile
+// may be missed. If only few rows have a vote, the function visits none and calls `done` at once.
 void MarkManyRows(ShardCore* core, RowTable* rows, Work done);
 
 }  // namespace paxosstore

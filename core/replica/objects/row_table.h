@@ -110,7 +110,7 @@ class RowTable {
   uint64_t looks_ = 0;   // How many more rows the next Shrink may examine.
   EntryRecord mark_;     // All chosen marks reuse this record, to avoid allocations.
   EntryRecord promise_;  // All promises reuse this record.
-  EntryRecord skip_;     // Its value is decoded once for all tombstones of a slot.
+  EntryRecord skip_;     // All chosen skip values reuse this record, to avoid decoding them again.
   // The durable state of each unsynced row for which that state is not empty. The row may have
   // reported it, so an Object that takes its place must know it. The map is never iterated.
   absl::flat_hash_map<std::string, RowBallots> durable_;

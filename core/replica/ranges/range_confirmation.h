@@ -10,7 +10,7 @@
 // 2. It resolves the default objects among the exceptions, and then polls once more. A default
 //    object stands for every object that a donor has no record of. So if it is still an exception,
 //    all objects of its slot are.
-// 3. It examines those of its own records that are unsettled or may lack elements.
+// 3. It examines its own records that are pending or recovering, or that may lack elements.
 // 4. It resolves the exceptions by the rule for single objects.
 //
 // If a replica loses data meanwhile, the reports are discarded and the range starts over.
@@ -36,11 +36,12 @@ class RangeConfirmation {
     // Returns true if this replica has to do something for a record in a confirmed range. It must
     // return false for a record that is neither pending nor recovering and has no elements.
     virtual bool NeedsWork(const EntryStore::Summary& record) const = 0;
-    // Does that work for an object that the reports confirm, without any message. Returns false if
-    // this replica's own state makes the object an exception.
+    // Does the work that NeedsWork has found, for an object that the other replicas' reports
+    // confirm. It sends no message. Returns false if this replica's own state makes the object an
+    // exception.
     virtual bool Confirm(const std::string& name) = 0;
-    // Starts to apply the rule for single objects. The handler calls OnResolved when it is met,
-    // possibly within this call.
+    // Starts to apply the rule for single objects. The handler calls OnResolved when the rule is
+    // met, possibly within this call.
     virtual void Resolve(const std::string& name) = 0;
     // Called when all slots are confirmed. The last records need not be durable yet. The handler
     // may destroy the confirmation.
@@ -105,7 +106,7 @@ class RangeConfirmation {
   uint64_t paced_ = 0;
   uint64_t polls_ = 0;
 
-  // These describe the current range.
+  // The following members describe the range that is being confirmed.
   std::optional<RangePoll> poll_;
   RangePoll::Result range_;
   bool has_polled_again_ = false;
@@ -113,7 +114,7 @@ class RangeConfirmation {
   uint64_t losses_ = 0;
   std::vector<std::string> defaults_;
   Places unexamined_;
-  // True if settled records have to be examined too.
+  // True if records that are neither pending nor recovering have to be examined too.
   bool examines_all_ = false;
 
   // The objects that wait to be resolved, the batch that is under way, and the step that follows.

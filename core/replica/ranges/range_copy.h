@@ -1,6 +1,6 @@
-// Brings this replica up to date with one donor in a set of hash slots. The two compare
-// fingerprints from the top, and the donor sends the entries that this replica lacks. Each place is
-// covered once, so a copy also ends while clients write.
+// Brings this replica up to date with one donor in a set of hash slots. The two compare the
+// fingerprints of large ranges and split the ranges that differ, and the donor sends the entries
+// that this replica lacks. Each place is covered once, so a copy also ends while clients write.
 //
 // Take an object in Progress::done that is not among Progress::exceptions. At some moment during
 // the copy, the donor's version of it was no newer than the newest entry that this replica now
@@ -36,8 +36,8 @@ class RangeCopy {
   struct Progress {
     // False if the donor has not answered in time. The other fields then have their defaults.
     bool answered = false;
-    // These repeat the donor's RangeReply. A slot may take several exchanges, so `knows_all` is
-    // false if it was false in any exchange about the slots in `done`.
+    // `knows_all` and `forced` are copied from the donor's RangeReply. A slot may take several
+    // exchanges, so `knows_all` is false if it was false in any exchange about the slots in `done`.
     bool knows_all = false, forced = false;
     // The slots that this exchange has completed; possibly none. Slots complete in ascending order.
     SlotSet done;
@@ -70,7 +70,7 @@ class RangeCopy {
  private:
   friend class RangeCopies;
 
-  // A range that is not covered yet.
+  // A range of places that still has to be compared or copied.
   struct Open {
     Places places;
     bool differs = false;  // True if comparing its fingerprint again would be useless.
@@ -96,13 +96,15 @@ class RangeCopy {
   const Purpose purpose_;
   // The slots that have not been reported as done.
   SlotSet left_;
-  // The open ranges in ascending order. The outstanding query is about the first of them.
+  // The open ranges in ascending order. The outstanding query is about a prefix of this list.
   std::deque<Open> open_;
-  // The most ranges in the next query. Ranges beyond a full page would be described in vain.
+  // The maximum number of ranges in the next query. The donor ignores the ranges that follow a full
+  // page, so sending them would be wasted work.
   size_t width_ = SIZE_MAX;
   // The exceptions in `left_`, each with its slot.
   std::set<std::pair<uint32_t, std::string>> exceptions_;
-  // The donor did not know all objects in an exchange about places before this one.
+  // The end of the latest reply in which RangeReply::knows_all was false, or 0. Slots that begin
+  // before this place are reported with Progress::knows_all set to false.
   uint32_t doubted_end_ = 0;
   // The unanswered query, or null; its id; and the timeout of its latest transmission.
   std::shared_ptr<const Message> query_;

@@ -1,9 +1,10 @@
 // Catches up with the other replicas in one range of hash slots, until enough of them have reported
 // on it. It is the first step of a confirmation (range_confirmation.h).
 //
-// One donor is asked first, so that missing entries are sent only once. The range ends where that
-// donor has delivered a fixed amount, so an equal replica covers all its slots in one range. The
-// other donors then usually find that their fingerprints match.
+// One donor is asked first, so that missing entries are sent only once. The range is cut off once a
+// fixed amount of data has been exchanged with that donor. So a replica that equals the donor
+// covers all its slots in one range. The other donors then usually find that their fingerprints
+// match.
 #ifndef PAXOSSTORE_CORE_REPLICA_RANGES_RANGE_POLL_H_
 #define PAXOSSTORE_CORE_REPLICA_RANGES_RANGE_POLL_H_
 
@@ -21,7 +22,8 @@
 
 namespace paxosstore {
 
-// Says whose reports confirm a range. A witness is a donor that knows all its objects.
+// Says whose reports confirm a range. A witness is a donor that has a record of every object on
+// which it has voted (RangeReply::knows_all).
 enum class ConfirmationRule : uint8_t {
   // All other replicas must report, and the witnesses must form a quorum without this replica
   // (protocol/vote_recovery.h).
@@ -37,7 +39,7 @@ class RangePoll {
     Slots slots;
     // If this is false, the reports only show which objects exist, and all of them are exceptions.
     bool is_confirmed = false;
-    // The objects for which the reports do not speak (RangeCopy::Progress::exceptions).
+    // The objects that need the rules for single objects (RangeCopy::Progress::exceptions).
     std::set<std::string> exceptions;
     // The number of objects whose entries were written to the log.
     uint64_t copied = 0;
@@ -56,7 +58,7 @@ class RangePoll {
  private:
   struct Donor {
     std::unique_ptr<RangeCopy> copy;
-    // The donor has reported on the slots of the range before this one.
+    // The donor has reported on all slots of the range that are less than `end`.
     uint32_t end = 0;
     bool is_witness = true;
     // True if the donor is a witness, or if the operator accepts the loss of what it has forgotten.

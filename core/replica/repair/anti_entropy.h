@@ -1,7 +1,7 @@
 // Anti-entropy repairs what no access touches. In each interval it does two things:
 //
 // - It compares fingerprints with the other replicas, and fetches missed entries
-// (range_comparer.h).
+//   (range_comparer.h).
 // - It takes a *step* through the next few objects, in the order of their names. This finds pending
 //   entries whose proposer is gone, forgotten votes, and elements that are behind. A *round* of
 //   steps covers all objects.
@@ -111,10 +111,12 @@ class AntiEntropy {
   // The name of the last object offered to a peer for comparison. Empty if the next step starts
   // again at the first object.
   std::string cursor_;
-  // The fingerprint of the whole store at the last interval, and when its rows were last marked.
+  // The fingerprint of the whole store in the previous interval, and its fingerprint at the time
+  // when the chosen marks of rows were last written (objects/row_marker.h).
   uint64_t last_fingerprint_ = 0, marked_fingerprint_ = 0;
-  // True if the current interval began with a search for missed entries. Early steps then wait for
-  // half an interval, because only that search makes the replica healthy.
+  // True if the RangeComparer was fetching missed entries without a budget when the current
+  // interval began. Steps that would start ahead of the interval then wait for half an interval,
+  // because only the RangeComparer can make the replica healthy.
   bool catches_up_ = false;
   // The state of the latest step, which compares one page of objects with other replicas.
   struct {

@@ -18,7 +18,8 @@ namespace paxosstore {
 // One step of repair reads this many objects for a digest, or for its answer.
 inline constexpr auto kDigestObjectsAtOnce = THRESHOLD(kDigestObjects, size_t{32});
 
-// Returns the number of objects that a step of anti-entropy covers if it starts early.
+// Returns the number of objects that a step of anti-entropy covers if it starts ahead of the
+// regular interval.
 inline size_t ObjectsOfHurriedStep(const ShardOptions& options) {
   return size_t{options.anti_entropy_objects} * 2;
 }

@@ -2,7 +2,8 @@
 // every object that it does not know. For new objects this costs a round trip to all others, and
 // all of them must be up. The inventory ends this state. It copies and confirms all slots, range by
 // range (ranges/range_confirmation.h). If no other replica has an object, nothing was ever decided
-// about it. A second pass confirms the objects that this replica has learned of in the meantime.
+// about it. A second pass over all slots then confirms the objects that this replica has learned of
+// during the first.
 #ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_INVENTORY_H_
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_INVENTORY_H_
 
@@ -39,7 +40,8 @@ class Inventory final : private RangeConfirmation::Handler {
     has_begun_second_pass_ = false;
   }
 
-  // Checks that the first pass runs only while this replica does not know all objects.
+  // Checks that the first pass over the slots runs only while this replica does not know all
+  // objects.
   void CheckInvariants() const;
 
  private:

@@ -1,10 +1,11 @@
-// The part of anti-entropy that finds and fetches missed entries. A *pass* copies from each
-// neighbour in turn (core/replica/ranges/range_copy.h), which takes one exchange if the two are
-// equal. The exceptions of a copy go into a digest, which the neighbour answers object by object.
+// The part of anti-entropy that finds and fetches missed entries. A *pass* makes one range copy
+// (core/replica/ranges/range_copy.h) from each neighbour, that is, from each node that shares slots
+// with this one. A copy takes one exchange if the two replicas are equal. The exceptions of a copy
+// go into a digest, which the neighbour answers object by object.
 //
-// Writes in progress make ranges differ too. So a pass has a budget for each interval of
-// anti-entropy, and each missed entry that it finds adds to the budget. There is no budget until a
-// pass has shown that this replica lacks little.
+// Writes in progress make ranges differ too. So a pass may exchange only a limited number of items
+// in each interval of anti-entropy: its *budget*. Each missed entry that it finds adds to the
+// budget. The limit applies only after a pass has shown that this replica lacks few entries.
 #ifndef PAXOSSTORE_CORE_REPLICA_REPAIR_RANGE_COMPARER_H_
 #define PAXOSSTORE_CORE_REPLICA_REPAIR_RANGE_COMPARER_H_
 
@@ -26,15 +27,15 @@ class RangeComparer {
   // Begins or continues a pass. Call it once in each interval. If `yields` is set, other work is
   // fetching all objects, and the pass copies only ShardOptions::anti_entropy_objects of them.
   void OnInterval(bool yields);
-  // Returns false if `reply` does not answer this part's digest.
+  // Returns false if `reply` does not answer a digest that this class has sent.
   bool Receive(const VersionDigestReply& reply);
   // Abandons the pass. Call it after a change of members.
   void Regroup() { pass_ = nullptr; }
 
-  // Records the result of a comparison of all objects. `has_gaps` is true if some of them could not
-  // be compared.
+  // Records that all objects were compared with other replicas, and that `differing` of them
+  // differed. `has_gaps` is true if some of them could not be compared.
   void Conclude(uint64_t differing, bool has_gaps);
-  // Returns true if the last comparison of all objects found almost none that differ.
+  // Returns true if almost no object differed when all were last compared with other replicas.
   bool found_little() const { return found_little_; }
   // Returns true while a pass runs without a budget.
   bool IsHurrying() const { return pass_ != nullptr && !found_little_ && !yields_; }
@@ -48,7 +49,8 @@ class RangeComparer {
     std::unique_ptr<RangeCopy> copy;
     // The neighbours whose copies have finished.
     std::set<NodeId> compared;
-    // The number of missed entries that this pass has found, and the pass that it directly follows.
+    // The number of missed entries that this pass has found, and the number that the previous pass
+    // found. The latter is UINT64_MAX unless this pass began as soon as that one ended.
     uint64_t differing = 0, differed_before = UINT64_MAX;
     // The number of timeouts of `copy` since its last answer.
     int timeouts = 0;

@@ -4,7 +4,7 @@
 // Writes without an id are merged into one request, which gets an id here. A whole pipeline thus
 // needs one round trip, and all its writes need one slot in the object's window of recent requests.
 // Reads stay in the queue, except for short ones that follow a merged write of their connection.
-// While the object awaits a copy of its elements, all reads go too.
+// While the object awaits a copy of its elements, all reads are delegated too.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_DELEGATED_REQUESTS_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_DELEGATED_REQUESTS_H_
 

@@ -2,7 +2,8 @@
 //
 // The replica reads its own chosen values, and sends the fingerprint of the page's range with its
 // ListQuery. A replica with the same fingerprint has voted for no later value in that range. If a
-// quorum says so, no later value was chosen before the listing began, so the values were current.
+// quorum has that fingerprint, no later value was chosen before the listing began, so the values
+// were current.
 #ifndef PAXOSSTORE_CORE_REPLICA_REQUESTS_LISTED_TYPES_H_
 #define PAXOSSTORE_CORE_REPLICA_REQUESTS_LISTED_TYPES_H_
 

@@ -36,7 +36,8 @@ struct ActiveRow : boost::intrusive::unordered_set_base_hook<boost::intrusive::s
   // answered. For reads, Batch::entry is the entry that they saw.
   Batch started;
   std::vector<OpPtr> queued;  // The later requests, in the order of arrival.
-  // An item without started requests proposes a skip value. It has this deadline instead of theirs.
+  // The deadline of the row's proposal if that is a skip value. Such a proposal has no requests in
+  // `started`, which would otherwise determine the deadline.
   Instant skip_deadline;
 
   // The row's item.

@@ -31,7 +31,8 @@ class RowRequests final : public RowPath {
 
   // Handles the bitmaps and the bundle of another replica. This also works while rows are disabled.
   void Receive(NodeId from, const RowMessage& message, DeliverFn deliver);
-  // Leaves the open proposals of skip values to Objects, so that `idle` does not wait for them.
+  // Promotes each row that is proposing a skip value to an Object, so that these proposals do not
+  // keep idle() false.
   void PromoteSkips();
   // Sends the commit notices that are waiting for a message to go with.
   void SendNotices() { sender_.SendQueued(); }
