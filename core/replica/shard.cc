@@ -435,7 +435,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (const auto* query = std::get_if<ForwardQuery>(&message.body)) return Receive(from, *query);
   if (!reconfiguration.Admits(from, frame)) return;
   const auto* listing = std::get_if<ListQuery>(&message.body);
-  // Any node may ask for names, but a fingerprint confirms reads and is filtered like a read query.
+  // Any node may ask for names, but a query with a fingerprint confirms reads. So it has to pass
+  // the same checks as a ReadQuery.
   if (listing != nullptr && listing->with_keys && listing->end_place == 0)
     return inventory_.Receive(from, *listing);
   if (!members.spoken_as.contains(from)) return;

@@ -106,7 +106,8 @@ std::optional<std::string_view> TakeHintBlock(const HintBlockId& id, std::string
 void EncodeHintEntry(const Directory& directory, const Directory::Object& object,
                      uint32_t data_format, std::string& bytes) {
   const ObjectLogState log = object.state();
-  // A start already knows the fingerprint of a value in an earlier segment.
+  // The fingerprint of a value in an earlier segment is omitted, because a restart has already got
+  // it from that segment.
   if (data_format >= kDataFormatOfFingerprints && log.fingerprint != 0 &&
       log.newest_value().at.segment == log.newest.segment) {
     bytes.push_back('\0');

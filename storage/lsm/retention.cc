@@ -10,7 +10,7 @@
 namespace paxosstore::storage::lsm {
 namespace {
 
-// The deletions of one period may have the size of the object divided by this.
+// The bytes of the deletions in one period are limited to the object's size divided by this number.
 constexpr uint64_t kRetainedPart = 16;
 
 // Estimates the size of the object's records in the tables. Only a table that also holds other
@@ -55,7 +55,8 @@ EntryId Retention::Advance(const Core& core, std::string_view object, EntryId fr
   if (!CROSSES(kLsmChanges, age(to) > age(from))) return EntryId();
   const uint64_t budget =
       std::min<uint64_t>(ApproximateSizeOf(core, object) / kRetainedPart, UINT32_MAX / 4);
-  // The older period is far too large if it has deleted much of the object.
+  // The older period is also forgotten if its deletions far exceed the budget. That happens when
+  // they have removed much of the object.
   if (newer_bytes_ <= budget && older_bytes_ <= budget * 2) return EntryId();
   older_bytes_ = std::exchange(newer_bytes_, 0);
   return std::exchange(older_upto_, to);

@@ -19,7 +19,8 @@ constexpr Duration kOwedWithoutPause = Microseconds(200);
 constexpr Duration kUnusedAfter = Microseconds(500);
 // A longer step counts as this long, because a stall of the process looks like a long step.
 constexpr Duration kRepairStepMax = Milliseconds(20);
-// Repair makes up for at most this much waiting, which bounds the steps that run in a row.
+// If repair has waited longer than its share requires, it makes up for at most this much of that
+// time. This bounds the number of steps that run in a row.
 constexpr Duration kRepairCreditMax = Milliseconds(40);
 
 }  // namespace

@@ -21,8 +21,8 @@ constexpr auto kUnderwayMax = THRESHOLD(kDonorQueueBytes, uint64_t{1} << 20);
 
 }  // namespace
 
-// A replica asks again if no answer comes. Such a query replaces the one that is still waiting, so
-// that the queue stays bounded.
+// A replica asks again if no answer comes. The repeated query replaces the one that is still
+// waiting, so that the queue stays bounded.
 void Donor::Receive(NodeId from, const ElementsQuery& query) {
   if (core_->repair.MayRunNow()) return Answer(from, query);
   const auto added = waiting_.insert_or_assign({from, query.object, query.since}, query);

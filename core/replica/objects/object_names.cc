@@ -84,7 +84,8 @@ std::optional<uint64_t> FingerprintForReads(const EntryStore& store, const Membe
   if (!generations->knows_all || generations.rejoining() || generations.bootstrapping())
     return std::nullopt;
   const RangeSummary summary = store.SummaryOfRange(range);
-  // A promise may be the one that ends a recovery, which counts only when it is durable.
+  // A replica ends a recovery by repeating a promise, and must not confirm reads until that promise
+  // is durable. The summary does not show whether it is, so any promise is disqualifying.
   if (summary.unknown > 0 || summary.recovering > 0 || summary.promises > 0) return std::nullopt;
   return summary.fingerprint;
 }

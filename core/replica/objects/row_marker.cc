@@ -9,7 +9,7 @@ namespace paxosstore {
 namespace {
 
 constexpr auto kRowsPerMarkStep = THRESHOLD(kExaminedRecords, uint64_t{512});
-// A pass is made only if at least one in this many objects has a vote.
+// The rows are visited only if at least one in this many objects has a vote.
 constexpr uint64_t kObjectsPerVote = 64;
 
 void MarkRowsBefore(ShardCore* core, RowTable* rows, uint64_t end, Work done) {

@@ -14,7 +14,8 @@
 namespace paxosstore {
 namespace {
 
-// Copies wait once pages take this much of the backlog, because votes are synced behind them.
+// Range copies pause once this many bytes of their pages are not durable yet, because votes are
+// synced behind them.
 constexpr auto kUnsyncedPageBytesMax = THRESHOLD(kUnsyncedPageBytes, uint64_t{512} << 10);
 
 }  // namespace

@@ -96,8 +96,10 @@ void RangeConfirmation::OnPolled(RangePoll::Result result) {
   ResolveAll(defaults_, &RangeConfirmation::AfterDefaults);
 }
 
-// A vote of this replica has the fingerprint of the donor's chosen value. On a default object, any
-// other object may inherit that vote until it is decided, even after its place has been examined.
+// Makes an exception of each default object on which this replica has an undecided vote. Such a
+// vote has the same fingerprint as the donor's chosen value, so the poll does not report it. But
+// another object may inherit the vote until it is decided, even after that object's place has been
+// examined.
 void RangeConfirmation::ExceptVotedDefaults() {
   const EntryStore& store = *core_->seam.store;
   if (store.counts().defaults == 0) return;
@@ -134,8 +136,8 @@ void RangeConfirmation::ExamineSome() {
   }
   for (std::string& name : TakeRecords()) {
     if (range_.exceptions.contains(name)) continue;
-    // The reports on a default object must name the records beside it, which only the rule for
-    // single objects arranges.
+    // A report on a default object must name the other records of its slot. Only the rule for
+    // single objects gets such reports.
     if (!range_.is_confirmed || IsDefaultObject(name) || !handler_->Confirm(name))
       range_.exceptions.insert(std::move(name));
     if (core_->failed) return;

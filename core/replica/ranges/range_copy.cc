@@ -57,7 +57,8 @@ void RangeCopy::Next(uint32_t limit, ProgressFn then) {
   core_->seam.store->Barrier(core_->IfDurable([core = core_, ask] { core->repair.Run(ask); }));
 }
 
-// A query is repeated with the same id, because a page may always take longer than the timeout.
+// A query is repeated with the same id, so that a late reply to an earlier transmission still
+// counts. Otherwise a donor that is always slower than the timeout would never get a page through.
 void RangeCopy::Ask(uint32_t limit) {
   const Duration least = copies_->members_->health.ResendTimeout(donor_) * 2;
   if (query_ == nullptr) {
@@ -138,7 +139,8 @@ void RangeCopy::AddVersions(RangeQuery& query) {
     });
   }
   if (!query.confirms) return;
-  // No fingerprint covers a record without a value, so the donor may lack it and inherit more.
+  // Fingerprints omit records without a value. So even in a matching range, the donor may have no
+  // record of such an object, and may inherit a newer state for it from the default object.
   store.VisitUnsettled(range.places, [this](const EntryStore::Summary& stored) {
     if (stored.chosen == EntryId() && !stored.voted) AddException(stored.object);
     return true;
@@ -178,7 +180,7 @@ void RangeCopy::Receive(const RangeReply& reply) {
   Complete(std::move(progress));
 }
 
-// A list has no versions, so each object of either replica is an exception.
+// A ListReply has no versions, so each object of either replica is an exception.
 void RangeCopy::Receive(const ListReply& reply) {
   const auto* const query = std::get_if<ListQuery>(&query_->body);
   if (query == nullptr || reply.next_place <= query->from_place) return;

@@ -208,8 +208,9 @@ class PageBuilder {
   bool is_late_ = false;
 };
 
-// Returns how long the messages of a write may still be on their way to another replica. A
-// comparison passes the queues of both replicas many times, so long queues extend that time.
+// Returns how long the messages of a write may still be on their way to another replica. The
+// messages of a range copy wait in the task queues of both replicas many times, so long queues
+// extend that time.
 Duration TimeToSpread(const ShardOptions& options, Members& members) {
   Duration queued;
   for (const Group* group : members.groups.all())

@@ -66,8 +66,9 @@ void AntiEntropy::Start() {
   }));
 }
 
-// Marks all rows once the writes have paused for an interval. The regular steps would take minutes
-// for that. While clients write, the next record of a row often makes its mark unnecessary.
+// Writes the chosen marks of all rows once the writes have paused for an interval. The regular
+// steps of anti-entropy would take minutes for that. While clients write, the next record of a row
+// often makes its mark unnecessary.
 void AntiEntropy::MarkRowsAfterWrites() {
   const uint64_t now = core_->seam.store->SummaryOfRange(Places()).fingerprint;
   if (std::exchange(last_fingerprint_, now) == now &&
@@ -236,7 +237,8 @@ bool AntiEntropy::MarkOrNote(const std::string& name) {
   }
   // A promise alone leaves nothing to mark or to settle, and its row may expect a bundled value.
   if (row.stored.accepted.IsNone()) return true;
-  // After a crash most votes only lack their marks, for which they need not be loaded.
+  // After a crash, most votes are chosen and lack only their chosen marks. Writing such a mark does
+  // not require loading the object.
   if (!row.stored.has_elements && objects_->Peek(name) == nullptr) {
     step_.unsettled.push_back(name);
     return true;

@@ -19,8 +19,8 @@ constexpr auto kAnsweredAtOnce = THRESHOLD(kRepairsSent, size_t{16});
 // dropped.
 constexpr auto kQueueMax = THRESHOLD(kRepairQueueBytes, uint64_t{4} << 20);
 constexpr Duration kForQueue = Milliseconds(1);
-// A comparison scans at most this many objects, including those of other groups, for each object
-// that it may compare.
+// To answer a digest, the replica scans at most this many objects, including those of other groups,
+// for each object that the answer may cover.
 constexpr auto kPassedOverMax = THRESHOLD(kForeignObjects, size_t{16});
 
 }  // namespace
@@ -152,8 +152,8 @@ bool DigestAnswers::Answer(NodeId to, const Difference& difference) {
   const EntryId ours =
       inherits ? object->log().chosen() : std::min(difference.ours, object->log().chosen());
   if (ours == theirs) return false;
-  // A comparison passes the queues of both replicas many times. If these are long, it is outdated
-  // for all objects that were written meanwhile.
+  // A digest and its answer wait in the task queues of both replicas many times. If those queues
+  // are long, the digest is outdated for all objects that were written meanwhile.
   const Duration queued = members_->health.QueueDelay(object->log().group());
   if (queued > Duration() && core_->Now() - object->chosen_at() <
                                  std::max(queued * 32, core_->options.request_timeout * 2))

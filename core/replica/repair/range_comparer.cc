@@ -11,7 +11,8 @@
 namespace paxosstore {
 namespace {
 
-// The budget of an interval. Each missed entry adds as much again.
+// The number of items that may be exchanged in one interval. Each missed entry that is found adds
+// the same number to the budget.
 constexpr auto kItemsPerInterval = THRESHOLD(kComparedItems, int64_t{512});
 // A pass skips a neighbour after this many timeouts in a row.
 constexpr int kTimeoutsPerNeighbour = 4;
@@ -121,8 +122,8 @@ void RangeComparer::End() {
     return std::ranges::none_of(pass->compared, [&](NodeId node) { return group->Contains(node); });
   });
   Conclude(pass->differing, has_gaps);
-  // Only a further pass can show that the repair has succeeded. It follows at once while the passes
-  // make progress.
+  // Only a further pass can show that the repair has succeeded. That pass begins at once if this
+  // one has found fewer differences than the previous one.
   const bool has_shrunk = pass->differing < pass->differed_before;
   if (core_->stats.objects_behind > 0 && has_shrunk && !yields_) Begin(pass->differing);
 }

@@ -48,7 +48,7 @@ bool Recovery::EndUnopposed(const std::string& name) {
     End(*object, std::move(step));
     return true;
   }
-  // An empty promise clears the record's flag, as in ObjectLog::Trust.
+  // An empty promise clears the record's `recovering` flag, as in ObjectLog::Trust.
   EntryRecord record;
   record.object = name;
   record.entry = stored.chosen.Next();

@@ -44,7 +44,7 @@ void Scrubber::ReadNext() {
 
 // Reads those objects with a number below `end` (StoredObjects::NameOf) that lack a fingerprint.
 // The numbers descend, because a removal can only lower the number of another object. If a read
-// fails, the object's regular turn makes up for it.
+// fails, the fingerprint is computed when the regular scrubbing reaches the object.
 void Scrubber::RebuildFingerprints(uint64_t end) {
   if (end == 0 || core_->seam.store->SummaryOfRange(Places()).unknown == 0) return;
   core_->repair.Run([this, end] {
