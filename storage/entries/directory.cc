@@ -405,25 +405,27 @@ void Directory::ReleaseIn(Object& object, SegmentNumber segment) {
 
 void Directory::Erase(Object& object) {
   CHECK(object.state().removed());
-  // Takes an object out of all tables and trees except `in_order_`, and returns its cell.
+  // Each table and tree misses the cache here, so the tables are prefetched and searched last.
+  Object& last = objects_.back();
+  const uint32_t index = object.index_;
+  const Cell cell{Wanted(object.name(), &objects_).hash, index};
+  const Cell last_cell{Wanted(last.name(), &objects_).hash, last.index_};
+  auto &table = by_name_[cell.hash % kTables], &last_table = by_name_[last_cell.hash % kTables];
+  table.prefetch(cell);
+  last_table.prefetch(last_cell);
   const auto unlist = [this](const Object& listed) {
-    const Wanted wanted(listed.name(), &objects_);
-    auto& table = by_name_[wanted.hash % kTables];
-    table.prefetch(wanted);
     by_expiry_.erase({FirstExpiry(listed.state()), &listed});
     if (!loading_) by_place_.erase(by_place_.find(PlaceKey(listed.name(), listed.index_)));
-    const Cell cell = table.extract(table.find(wanted)).value();
-    if (table.size() < table.capacity() / 8) table.rehash(0);
-    return cell;
   };
-  Prefetch(objects_.back().name().data());
   if (!loading_) in_order_.erase(in_order_.find(Ordered(&object)));
   Drop(object, [](const KeptEntry&) { return true; });
   ++some_.erased;
   some_.defaults -= IsDefaultObject(object.name()) ? 1 : 0;
-  const uint32_t index = unlist(object).index;
-  if (Object& last = objects_.back(); &last != &object) {
-    const uint32_t hash = unlist(last).hash;
+  unlist(object);
+  table.erase(table.find(cell));
+  if (table.size() < table.capacity() / 8) table.rehash(0);
+  if (&last != &object) {
+    unlist(last);
     if (last.keeps_) {
       KeptEntries kept = std::move(kept_.extract(&last).mapped());
       kept_.emplace(&object, std::move(kept));
@@ -436,7 +438,7 @@ void Directory::Erase(Object& object) {
     if (!loading_) in_order_.find(Ordered(&last))->object = &object;
     object = std::move(last);
     object.index_ = index;
-    by_name_[hash % kTables].insert(Cell{hash, index});
+    last_table.find(last_cell)->index = index;
     if (const uint32_t expires = FirstExpiry(object.state())) by_expiry_.insert({expires, &object});
     if (!loading_) by_place_.insert(PlaceKey(object.name(), index));
   }

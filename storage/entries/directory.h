@@ -167,8 +167,8 @@ class Directory {
   // What a hash table holds of an object. With the hash at hand, a table grows without reading
   // objects, and a search reads only the one that it finds.
   struct Cell {
-    uint32_t hash;   // of the name
-    uint32_t index;  // into objects_
+    uint32_t hash;           // of the name
+    mutable uint32_t index;  // into objects_; Erase changes this when it moves the object
   };
   struct Wanted {
     Wanted(std::string_view its_name, const Objects* among);
@@ -196,7 +196,8 @@ class Directory {
     friend bool operator<(const Ordered& a, const Ordered& b) {
       if (a.head[0] != b.head[0]) return a.head[0] < b.head[0];
       if (a.head[1] != b.head[1]) return a.head[1] < b.head[1];
-      return a.object->name() < b.object->name();
+      // Abseil's assertions compare each element with itself, which must not read its object.
+      return a.object != b.object && a.object->name() < b.object->name();
     }
   };
 
@@ -210,7 +211,8 @@ class Directory {
     uint32_t first_s;
     const Object* object;
     friend bool operator<(const Expiring& a, const Expiring& b) {
-      return a.first_s != b.first_s ? a.first_s < b.first_s : a.object->name() < b.object->name();
+      if (a.first_s != b.first_s) return a.first_s < b.first_s;
+      return a.object != b.object && a.object->name() < b.object->name();
     }
   };
 

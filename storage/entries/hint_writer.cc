@@ -40,7 +40,7 @@ void HintDraft::Add(Directory::Object& object, const ObjectLogState& next) {
       next.chosen_value.elements != Value::Elements::kChanged && !next.removed();
   if (object.hint_deferred()) {
     if (stands_alone) return;
-    Replay(object);
+    next.removed() ? object.set_hint_deferred(false) : Replay(object);
   } else if (stands_alone && (replayed_.size() == 0 || replayed_.Find(object.name()) == nullptr)) {
     object.set_hint_deferred(true);
     return deferred_.push_back(object.index());
