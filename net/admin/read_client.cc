@@ -9,9 +9,11 @@
 namespace paxosstore::admin {
 namespace {
 
-// Returns Unavailable for an error that another attempt may not get.
+// Returns Unavailable for an error that another attempt may not get. A missing stream is no error,
+// because a stream may expire between two of the commands that read it.
 absl::Status StatusOfRead(const model::Reply& reply) {
-  if (reply.kind != model::Reply::Kind::kError || reply.text == "ERR no such key")
+  if (reply.kind != model::Reply::Kind::kError || reply.text == "ERR no such key" ||
+      reply.text.starts_with("NOGROUP"))
     return absl::OkStatus();
   for (const char* code : {"OVERLOADED", "CLUSTERDOWN", "LOADING", "UNKNOWN", "MOVED", "BUSY "}) {
     if (reply.text.starts_with(code)) return absl::UnavailableError(reply.text);

@@ -24,7 +24,8 @@ class ReadClient {
   ReadClient(System& system, StoreClientOptions options, uint32_t database)
       : system_(&system), options_(std::move(options)), database_(database) {}
 
-  // Returns one reply for each command. Any other error reply than "no such key" fails the call.
+  // Returns one reply for each command. An error reply fails the call, unless it only says that a
+  // stream or a consumer group does not exist.
   absl::StatusOr<std::vector<model::Reply>> AskAll(const std::vector<Words>& commands);
   absl::StatusOr<model::Reply> Ask(const Words& command);
 
