@@ -30,7 +30,7 @@ This package contains the node paxosstored and its systemd service.")
 set(CPACK_DEBIAN_TOOLS_PACKAGE_NAME paxosstore-tools)
 set(CPACK_DEBIAN_TOOLS_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_TOOLS_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_TOOLS_PACKAGE_SUGGESTS "bash-completion, gdb, paxosstore-server")
+set(CPACK_DEBIAN_TOOLS_PACKAGE_SUGGESTS "bash-completion, gdb, paxosstore-server, redis-server | valkey-server")
 set(CPACK_DEBIAN_TOOLS_DESCRIPTION "administration tool, simulator and documents of PaxosStore
 paxosctl checks the health of a cluster, changes its members, and makes and
 restores backups. paxsim runs the store in a deterministic simulator.

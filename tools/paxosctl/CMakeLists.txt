@@ -7,5 +7,6 @@ paxosstore_library(paxosctl_program
     import_command.cc move_keys_command.cc recover_command.cc recover_keys_command.cc restore_command.cc
   LINK core_files net_admin net_client net_node_version net_resp storage_inspect paxsim_command_line
     nlohmann_json::nlohmann_json absl::str_format absl::strings)
-add_executable(paxosctl main.cc)
-target_link_libraries(paxosctl PRIVATE paxosctl_program net_system paxosstore::warnings)
+add_executable(paxosctl main.cc temporary_redis.cc)
+target_compile_definitions(paxosctl PRIVATE BOOST_PROCESS_USE_STD_FS)
+target_link_libraries(paxosctl PRIVATE paxosctl_program net_system Boost::headers paxosstore::warnings)

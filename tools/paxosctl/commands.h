@@ -10,6 +10,7 @@
 #include "core/runtime/console.h"
 #include "core/runtime/runtime.h"
 #include "core/runtime/system.h"
+#include "tools/paxosctl/program.h"
 
 namespace paxosstore::admin {
 
@@ -29,7 +30,7 @@ void AddBackup(System& system, const CliCommand& paxosctl);
 void AddRestore(System& system, const CliCommand& paxosctl);
 void AddExport(System& system, const CliCommand& paxosctl);
 void AddHealth(System& system, const CliCommand& paxosctl);
-void AddImport(System& system, const CliCommand& paxosctl);
+void AddImport(System& system, const CliCommand& paxosctl, RdbFileServer serve_file);
 void AddMoveKeys(System& system, const CliCommand& paxosctl);
 void AddRecover(System& system, const CliCommand& paxosctl);
 void AddRecoverKeys(System& system, const CliCommand& paxosctl);

@@ -1,5 +1,5 @@
-// paxosctl import: copies the keys of a running Redis or Valkey into a cluster, or compares the
-// two.
+// paxosctl import: copies the keys of a running Redis or Valkey, or of an RDB file, into a cluster,
+// or compares the two.
 #include <paxsim/runtime/progress_line.h>
 
 #include <algorithm>
@@ -33,14 +33,13 @@ namespace {
 constexpr char kImportFooter[] = R"(
   paxosctl import redis://10.0.0.5:6379 10.0.0.1:7001
   paxosctl import redis://10.0.0.5:6379 10.0.0.1:7001 --verify
+  paxosctl import dump.rdb 10.0.0.1:7001
 
 Stop all writers of the source first. Each key replaces the key of that name in the same database; other keys stay.
-If the command is interrupted, run it again. The source must be Valkey, or Redis 7.0 or later. To import an RDB file,
-also one of an older Redis, let a temporary server load it:
+If the command is interrupted, run it again. The source must be Valkey, or Redis 7.0 or later.
 
-  redis-server --port 6390 --bind 127.0.0.1 --dir /backups --dbfilename dump.rdb --save '' --daemonize yes
-  paxosctl import redis://127.0.0.1:6390 10.0.0.1:7001
-  redis-cli -p 6390 shutdown nosave
+An RDB file, also one of an older Redis, is loaded into the memory of a private, temporary server. That needs
+redis-server or valkey-server on PATH, in a version that can read the file. The file is never changed.
 
 Other users can see a password in the URL, so prefer PAXOSCTL_SOURCE_AUTH for the source's password.
 If the nodes have users, put an administrator's name into PAXOSCTL_USER and the password into REDISCLI_AUTH.
@@ -51,7 +50,7 @@ Exit codes: 0 done, 1 done, but the reported data is not copied or differs, 2 fa
 constexpr size_t kImportedBatchBytesMax = 64 << 10;
 
 struct ImportFlags {
-  std::string url, source_ca_file;
+  std::string source, source_ca_file;
   BackupFlags cluster;
   bool verify = false;
 };
@@ -77,7 +76,7 @@ class ImportJob {
       if (verify && before.Number("cluster_enabled") == 0) RETURN_IF_ERROR(FindExtraKeys(has_keys));
     }
     ASSIGN_OR_RETURN(const NodeInfo after, SourceInfo());
-    // Saving a snapshot resets this counter to 0.
+    // The source counts its writes in this field of INFO, and resets it when it saves a snapshot.
     const std::string changes = "rdb_changes_since_last_save";
     if (after.Number(changes) != before.Number(changes) && after.Number(changes) != 0) {
       Report("the source was written meanwhile; stop its writers, and start over");
@@ -102,8 +101,9 @@ class ImportJob {
     if (uint32_t major = 0;
         absl::SimpleAtoi(version.substr(0, version.find('.')), &major) && major < 7)
       return absl::FailedPreconditionError(
-          "the source runs Redis " + version +
-          "; fetch its data with `redis-cli --rdb`, and see --help");
+          "the source server is Redis " + version +
+          ", but must be 7.0 or later; install a newer "
+          "redis-server here, and import a file from `redis-cli --rdb`");
     return info;
   }
 
@@ -228,7 +228,8 @@ class ImportJob {
     return digest == digest_of_copy ? "" : "has different values";
   }
 
-  // The source is asked only if it `has_keys`, because it may lack the database altogether.
+  // Reports the keys that only the cluster has. The source is asked only if it `has_keys` in the
+  // current database, because it may lack that database altogether.
   absl::Status FindExtraKeys(bool has_keys) {
     ReadClient source(source_system_, url_.client, database_), store(system_, cluster_, database_);
     return ScanRemoteKeys(store, [&](const Names& names) -> absl::Status {
@@ -247,7 +248,8 @@ class ImportJob {
     });
   }
 
-  // Interprets a reply of PEXPIRETIME. The clocks of the machines may differ by a second.
+  // Returns whether a key with this reply to PEXPIRETIME may be gone by now on either side. The
+  // clocks of the machines may differ by a second.
   bool MayHaveExpired(int64_t expires_at_ms) const {
     return expires_at_ms != -1 && expires_at_ms <= system_.UnixMicroseconds() / 1000 + 1000;
   }
@@ -273,40 +275,51 @@ class ImportJob {
   Restorer restorer_{system_, cluster_};
   paxsim::ProgressLine progress_{system_.console(), system_.clock()};
   uint32_t database_ = 0;
-  // The keys that took several transactions. SCAN may repeat them, and two copies could interleave.
+  // The keys that took several transactions. They are skipped if SCAN repeats them, because the
+  // transactions of two copies could interleave.
   std::set<std::string> split_keys_;
   uint64_t keys_ = 0, problems_ = 0;
 };
 
-absl::StatusOr<int> Import(System& system, const ImportFlags& flags) {
-  std::optional<RedisUrl> url = ParseRedisUrl(flags.url);
+absl::StatusOr<int> ImportUrl(System& system, const ImportFlags& flags, const std::string& text,
+                              const StoreClientOptions& cluster) {
+  std::optional<RedisUrl> url = ParseRedisUrl(text);
   if (!url.has_value())
-    return absl::InvalidArgumentError(
-        "the source must be a URL such as redis://host:6379; for an RDB file, see --help");
-  if (!url->uses_tls && !flags.source_ca_file.empty())
-    return absl::InvalidArgumentError("--source-cacert needs a URL that begins with rediss://");
+    return absl::InvalidArgumentError("the source is not a URL such as redis://host:6379");
   if (url->client.password.empty())
     url->client.password = system.Environment("PAXOSCTL_SOURCE_AUTH").value_or("");
   url->client.timeout = Seconds(flags.cluster.timeout_s);
   net::TlsClientSystem source_system(&system);
   if (url->uses_tls) RETURN_IF_ERROR(source_system.EnableTls(flags.source_ca_file));
-  ASSIGN_OR_RETURN(StoreClientOptions cluster, ClientOptionsFor(system, flags.cluster));
+  return ImportJob(system, source_system, *std::move(url), cluster).Run(flags.verify);
+}
+
+absl::StatusOr<int> Import(System& system, const ImportFlags& flags, RdbFileServer serve_file) {
+  if (!flags.source.starts_with("rediss://") && !flags.source_ca_file.empty())
+    return absl::InvalidArgumentError("--source-cacert needs a URL that begins with rediss://");
+  ASSIGN_OR_RETURN(const StoreClientOptions cluster, ClientOptionsFor(system, flags.cluster));
+  const auto import = [&](const std::string& url) {
+    return ImportUrl(system, flags, url, cluster);
+  };
+  if (serve_file != nullptr && !absl::StrContains(flags.source, "://"))
+    return serve_file(flags.source, import);
   if (!flags.verify) {
     PrintError(system,
                "All writers of the source must be stopped: writes from now on may be lost.\n"
                "Users, settings and cached scripts are not copied.\n");
   }
-  return ImportJob(system, source_system, *std::move(url), std::move(cluster)).Run(flags.verify);
+  return import(flags.source);
 }
 
 }  // namespace
 
-void AddImport(System& system, const CliCommand& paxosctl) {
+void AddImport(System& system, const CliCommand& paxosctl, RdbFileServer serve_file) {
   const auto flags = std::make_shared<ImportFlags>();
-  const CliCommand command =
-      paxosctl.Add("import", "Copies the keys of a running Redis or Valkey into a cluster");
+  const CliCommand command = paxosctl.Add(
+      "import", "Copies the keys of a running Redis or Valkey, or of an RDB file, into a cluster");
   command
-      .Text("URL", &flags->url, "The source, as redis[s]://[user:password@]host[:port][/database]")
+      .Text("SOURCE", &flags->source,
+            "An RDB file, or a server as redis[s]://[user:password@]host[:port][/database]")
       .Required();
   command.Text("ADDRESS", &flags->cluster.address, "The client address of any node, as host:port")
       .Required();
@@ -318,7 +331,9 @@ void AddImport(System& system, const CliCommand& paxosctl) {
   command.Number("--timeout", &flags->cluster.timeout_s,
                  "Seconds to wait for a reply before trying again", 1, 86'400);
   command.Footer(kImportFooter);
-  command.Runs([&system, flags] { return ExitCode(system, Import(system, *flags)); });
+  command.Runs([&system, flags, serve_file] {
+    return ExitCode(system, Import(system, *flags, serve_file));
+  });
 }
 
 }  // namespace paxosstore::admin

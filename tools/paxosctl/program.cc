@@ -20,7 +20,7 @@ PATH is the data_dir of a node, the directory of one of its shards (data_dir/sha
   paxosctl cluster --help                                  add, remove or replace a node
   paxosctl backup 10.0.0.1:7001 monday.backup              all keys of a running cluster, into a file
   paxosctl restore 10.0.0.1:7001 monday.backup             and back
-  paxosctl import redis://10.0.0.5 10.0.0.1:7001           all keys of a running Redis, into the cluster
+  paxosctl import redis://10.0.0.5 10.0.0.1:7001           all keys of a running Redis or an RDB file, into the cluster
   paxosctl export /mnt/node-1 /mnt/node-2 > keys.resp      the keys of stopped nodes, for redis-cli --pipe
   paxosctl recover --help                                  when too many disks are lost
   paxosctl recover-keys node-1.textproto                   when too many copies of some keys are lost
@@ -53,7 +53,12 @@ Exit codes: 0 done, 1 not finished or a node does not answer (try again), 2 refu
 
 }  // namespace
 
-int RunPaxosctl(System& base, const std::vector<std::string>& arguments) {
+int RunPaxosctl(System& system, const std::vector<std::string>& arguments) {
+  return RunPaxosctlWith(/*serve_file=*/nullptr, system, arguments);
+}
+
+int RunPaxosctlWith(RdbFileServer serve_file, System& base,
+                    const std::vector<std::string>& arguments) {
   net::TlsClientSystem system(&base);
   CommandLine line(kAbout, "paxosctl");
   line.Version("paxosctl " + FullVersion());
@@ -79,7 +84,7 @@ int RunPaxosctl(System& base, const std::vector<std::string>& arguments) {
   AddBackup(system, line);
   AddVerifyBackup(system, line);
   AddRestore(system, line);
-  AddImport(system, line);
+  AddImport(system, line, serve_file);
   AddExport(system, line);
   AddMoveKeys(system, line);
   AddRecover(system, line);
