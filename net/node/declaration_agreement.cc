@@ -430,7 +430,8 @@ void DeclarationAgreement::ContinueCopy() {
   mover == config_->self ? StartMover() : ReadLater();
 }
 
-// Several members may delete at once. To save work, only the first one that is up begins.
+// It is safe for several members to delete the unused copies of keys at once. To save work, only
+// the member with the lowest id among those that are up begins to do so.
 void DeclarationAgreement::ContinueCleanup() {
   DeclarationRecord record = record_;
   if (has_marker_ && record.paused.insert(config_->self).second) return Write(std::move(record));

@@ -2,8 +2,8 @@
 // cluster's record (core/cluster/declaration_record.h). Its file only requests a change, in steps
 // that are each one compare-and-set of that record:
 //
-// 1. A member whose file differs from the record, and that finds no key that would move, enters its
-//    request.
+// 1. A member whose file differs from the record enters its request, unless it finds a key that
+//    would belong to another object after the change.
 // 2. When all members have entered the same request, one of them begins the change.
 // 3. Each member closes its gates (core/cluster/object_gate.h) for the objects that the change
 //    creates or abandons, and then enters that it has paused.
@@ -17,14 +17,17 @@
 //
 // If keys prevent a new prefix, an operator can ask a member to move them (CLUSTER MOVEKEYS):
 //
-// 1. That member, the mover, begins a change that has a KeyMove. All members pause as above.
+// 1. That member, the mover, begins a change whose record has a KeyMove. All members pause as
+// above.
 // 2. The mover copies the keys into the new objects (key_mover.h), and commits the change. The old
 //    objects stay as they are, so any member can cancel the change if the mover fails.
-// 3. Either end gives the KeyMove a new id. Each member enters that its gates know this id. From
-// then
-//    on, no replica evaluates a delayed write of the copy.
-// 4. One member deletes the copies that are not used, and then removes the KeyMove. No other change
-//    begins before that, so these copies never become visible.
+// 3. The write that commits or cancels the change gives the KeyMove a new id. Each member enters
+//    into the record that its gates know this id. From then on, no replica evaluates a delayed
+//    write of the mover.
+// 4. One member deletes the unused copies of the keys: the old ones after a commit, and the new
+// ones
+//    after a cancellation. Then it removes the KeyMove from the record. No other change begins
+//    before that, so the unused copies never become visible.
 #ifndef PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
 #define PAXOSSTORE_NET_NODE_DECLARATION_AGREEMENT_H_
 
@@ -89,9 +92,11 @@ class DeclarationAgreement {
   void BeginMove();
   void ContinueCopy();
   void ContinueCleanup();
-  // Starts the work of the move's current phase if all members have entered that phase.
+  // Starts a KeyMover for the current phase of the key move, if the record shows that all members
+  // know this phase.
   void StartMover();
-  // Tells the operator's command that its move is committed, or else why it is not.
+  // Ends the operator's request for a key move. `failure` is the reason that CLUSTER MOVEKEYS
+  // STATUS reports, and is empty if the move was committed or is not needed.
   void CloseMoveRequest(const std::string& failure);
   // Returns a random number that is valid as a client's id.
   uint64_t DrawId() const;
@@ -122,7 +127,7 @@ class DeclarationAgreement {
   // Why this node's request is refused, according to the last search for keys; empty if it is not.
   std::string refusal_;
   net::DeclarationStatus reported_;
-  // The id of the move that this process has begun. It is reset when the copy is known to be over.
+  // The id of the key move that this process has begun, until the record no longer has that id.
   std::optional<uint64_t> own_move_;
   std::shared_ptr<KeyMover> mover_;  // null unless this node works on the move's current phase
   struct {

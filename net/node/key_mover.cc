@@ -141,7 +141,8 @@ void KeyMover::QueueWrites(const model::Reply& dump) {
   }
 }
 
-// A read first fetches the target's version, by which it recognises all retries of the write.
+// The target's version is read first and becomes part of the write's id, so that the target
+// recognises all retries of the write.
 void KeyMover::WriteNext() {
   Send(RequestFor(target_, {}), [this](Result read) {
     Request write = RequestFor(target_, writes_.front());

@@ -39,10 +39,12 @@ class KeyMover : public std::enable_shared_from_this<KeyMover> {
  private:
   using Commands = std::vector<model::Command>;
   using ResultHandler = std::function<void(Result)>;
-  // The *sources* of a target are the objects whose names have its prefix.
+  // A *target* is the object of a new prefix. Its *sources* are the objects whose names have that
+  // prefix, which hold its keys until the move is committed.
   enum class Task : uint8_t { kCopy, kClearSources, kClearTargets };
 
-  // Starts the next step. Later stages come first, so that one page at most is in memory.
+  // Starts the next step. Queued writes come before reads of sources, and those before the next
+  // listing, so that the mover holds the data of at most one page of sources.
   void Continue();
   void BeginTarget();
   void ListSources(Instant since);
