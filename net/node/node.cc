@@ -172,6 +172,7 @@ absl::Status Node::Prepare() {
   facts.version = config_.version;
   facts.all = book_.Peers();
   facts.idle = book_.Idle();
+  facts.reads_declarations = &declarations_.use()->reads_record;
   server_ = std::make_unique<net::Server>(system_, PointersTo<EventLoop>(loops_), log_,
                                           config_.server, facts);
   server_->relay().Attach(&hosts_.front()->network());

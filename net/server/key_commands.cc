@@ -24,6 +24,12 @@ using model::Reply;
 
 constexpr auto kObjectsAtOnce = THRESHOLD(kKeysPageObjects, uint32_t{1024});
 
+// Defers the reply of a command that reads the client's database. Only keys of database 0 can move.
+Answer DeferListing(ServerCall& call, std::optional<uint32_t> scan_epoch = std::nullopt) {
+  if (call.client.session().database != 0) return call.client.Defer();
+  return DeferUnlessKeysMove(call, Outcome::kRefused, scan_epoch);
+}
+
 // KEYS reads one page at a time, so that other commands can run in between.
 struct KeyCollector : std::enable_shared_from_this<KeyCollector> {
   Backend* backend;
@@ -149,7 +155,7 @@ OptionalReply RandomKey(ServerCall& call) {
   auto picker = std::make_shared<KeyPicker>();
   picker->core = &call.core;
   picker->database = call.client.session().database;
-  picker->answer = call.client.Defer();
+  picker->answer = DeferListing(call);
   picker->Continue();
   return std::nullopt;
 }
@@ -159,9 +165,7 @@ OptionalReply Keys(ServerCall& call) {
   auto collector = std::make_shared<KeyCollector>();
   collector->backend = call.core.backend;
   collector->pattern = call.argv[1];
-  collector->answer = call.client.session().database == 0
-                          ? DeferUnlessKeysMove(call, Outcome::kRefused)
-                          : call.client.Defer();
+  collector->answer = DeferListing(call);
   collector->Continue(StartOfDatabase(call.client.session().database));
   return std::nullopt;
 }
@@ -184,7 +188,11 @@ OptionalReply Scan(ServerCall& call) {
   if (error.has_value()) return error;
   if (!backend.QuorumReachable()) return ClusterDownError();
   const auto count = kObjectsAtOnce.Cap(options.count);
-  auto reply = [shards = backend.shards(), owner, answer = call.client.Defer(),
+  const bool begins = model::ParseCursor(call.argv[1]) == 0;
+  if (begins)
+    from->epoch = ScanEpochOf(call.core.node.declarations.committed_moves, backend.shards());
+  auto reply = [shards = backend.shards(), owner, epoch = from->epoch,
+                answer = begins ? DeferListing(call) : DeferListing(call, from->epoch),
                 pattern = std::string(options.pattern.value_or("*")),
                 type = std::string(options.type.value_or(""))](ScanPage page) mutable {
     if (page.error.has_value()) return std::move(answer)(*std::move(page.error));
@@ -195,6 +203,7 @@ OptionalReply Scan(ServerCall& call) {
         found.push_back(Reply::Bulk(std::move(key.name)));
       }
     }
+    page.next.epoch = epoch;
     uint64_t cursor = ScanCursorOf(page.next, shards);
     if (PLANTED_BUG(kUnknownCursorRestarts) && cursor != 0) cursor ^= owner;
     std::move(answer)(model::CursorReply(cursor, std::move(found)));

@@ -1,5 +1,6 @@
 // The server's part in moving existing keys into a declared object. The move itself is described in
 // net/node/declaration_agreement.h.
+#include <atomic>
 #include <string>
 #include <utility>
 #include <variant>
@@ -9,6 +10,7 @@
 #include "core/cluster/members_object.h"
 #include "core/model/errors.h"
 #include "net/server/outcome.h"
+#include "net/server/scan_cursor.h"
 #include "net/server/server_command.h"
 
 namespace paxosstore::net {
@@ -16,58 +18,35 @@ namespace {
 
 using model::Reply;
 
-Request DeclarationRecordRead() {
+// Reads the number of committed key moves linearizably, and answers with the reply that `finish`
+// makes of it. If the read fails, the answer is an error with `outcome`.
+void AnswerByKeyMoves(Backend* backend, Outcome outcome, Answer answer,
+                      absl::AnyInvocable<Reply(uint64_t committed_moves) &&> finish) {
   Request request;
   request.object = kDeclarationsObject;
   request.commands.push_back(std::get<model::Command>(model::ParseCommand({"GET", "record"})));
-  return request;
-}
-
-bool IsMemberOfFirstShard(const NodeFacts& node) {
-  if (node.holders.members.empty())
-    return node.placement->InitialMembersOf(ShardId()).Find(node.self) != nullptr;
-  return node.holders.Find(node.self) != nullptr;
-}
-
-Reply KeysMovedError(Outcome outcome) {
-  return OutcomeError({outcome, {}, EntryId(), "keys were moving to another object"}, true);
-}
-
-// Answers with `reply` if a linearizable read shows `moves` committed moves, and no copy under way.
-void AnswerUnlessRecordShowsMove(Backend* backend, uint64_t moves, Outcome outcome, Reply reply,
-                                 Answer answer) {
-  auto done = [backend, moves, outcome, reply = std::move(reply),
-               answer = std::move(answer)](Result result) mutable {
+  auto done = [backend, outcome, answer = std::move(answer),
+               finish = std::move(finish)](Result result) mutable {
     if (result.outcome != Outcome::kOk) {
       result.outcome = outcome;
       return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
     }
-    const DeclarationRecord record =
-        DecodeDeclarationRecord(result.replies.at(0).text).value_or(DeclarationRecord());
-    if (record.committed_moves != moves || (record.move.has_value() && record.next.has_value()))
-      reply = KeysMovedError(outcome);
-    std::move(answer)(std::move(reply));
+    const auto record = DecodeDeclarationRecord(result.replies.at(0).text);
+    std::move(answer)(std::move(finish)(record.has_value() ? record->committed_moves : 0));
   };
-  backend->Submit(DeclarationRecordRead(), std::move(done));
+  backend->Submit(std::move(request), std::move(done));
 }
 
-// Answers with the number of committed moves, from a linearizable read.
 OptionalReply CountKeyMoves(ServerCall& call) {
-  Backend* const backend = call.core.backend;
-  backend->Submit(
-      DeclarationRecordRead(), [backend, answer = call.client.Defer()](Result result) mutable {
-        if (result.outcome != Outcome::kOk)
-          return std::move(answer)(OutcomeError(result, backend->QuorumReachable()));
-        const auto record = DecodeDeclarationRecord(result.replies.at(0).text);
-        std::move(answer)(
-            Reply::Integer(record.has_value() ? static_cast<int64_t>(record->committed_moves) : 0));
-      });
+  AnswerByKeyMoves(call.core.backend, Outcome::kRefused, call.client.Defer(),
+                   [](uint64_t moves) { return Reply::Integer(static_cast<int64_t>(moves)); });
   return std::nullopt;
 }
 
 }  // namespace
 
-// CLUSTER MOVEKEYS START | STATUS | COUNT. The first two answer with lines like those of INFO.
+// CLUSTER MOVEKEYS START | STATUS | COUNT. START and STATUS answer with lines like those of INFO,
+// and COUNT with the number of key moves that the cluster has committed.
 OptionalReply ClusterMoveKeys(ServerCall& call) {
   if (SameWord(call.argv[2], "count")) return CountKeyMoves(call);
   const bool starts = SameWord(call.argv[2], "start");
@@ -81,17 +60,29 @@ OptionalReply ClusterMoveKeys(ServerCall& call) {
                                   "\r\nfailure:", request->failure, "\r\n"));
 }
 
-Answer DeferUnlessKeysMove(ServerCall& call, Outcome outcome) {
-  const NodeFacts* const node = &call.core.node;
-  return [node, outcome, backend = call.core.backend, moves = node->declarations.committed_moves,
-          was_member = IsMemberOfFirstShard(*node),
+// A key move waits only for the members, and a node cannot know that it still is one. So every node
+// asks the cluster. The number of moves that it knew at the start is at most the true one, so if
+// the cluster has that number at the end, no move was committed in between.
+Answer DeferUnlessKeysMove(ServerCall& call, Outcome outcome, std::optional<uint32_t> scan_epoch) {
+  const ServerCore* const core = &call.core;
+  return [core, outcome, scan_epoch, known_moves = core->node.declarations.committed_moves,
           answer = call.client.Defer()](Reply reply) mutable {
-    if (node->declarations.committed_moves != moves || node->declarations.state == "moving")
-      reply = KeysMovedError(outcome);
-    if (reply.kind == Reply::Kind::kError || (was_member && IsMemberOfFirstShard(*node)))
-      return std::move(answer)(std::move(reply));
-    // A move waits only for the members, so it may begin and end between two polls of another node.
-    AnswerUnlessRecordShowsMove(backend, moves, outcome, std::move(reply), std::move(answer));
+    if (reply.kind == Reply::Kind::kError) return std::move(answer)(std::move(reply));
+    auto judge = [=, shards = core->backend->shards(),
+                  reply = std::move(reply)](uint64_t moves) mutable {
+      if (scan_epoch.has_value() ? *scan_epoch == ScanEpochOf(moves, shards) : known_moves == moves)
+        return std::move(reply);
+      if (!scan_epoch.has_value())
+        return OutcomeError({outcome, {}, EntryId(), "keys were moving to another object"}, true);
+      return Reply::Error(
+          "ERR not done: keys have moved to another object since this scan began; start again with "
+          "cursor 0");
+    };
+    // The members of a cluster that has moved keys announce its declarations in their handshakes.
+    // So this flag is set by now if the command has read anything from them.
+    const std::atomic<bool>* const may_have_moved = core->node.reads_declarations;
+    if (may_have_moved == nullptr || !*may_have_moved) return std::move(answer)(judge(0));
+    AnswerByKeyMoves(core->backend, outcome, std::move(answer), std::move(judge));
   };
 }
 

@@ -3,7 +3,8 @@
 //
 // The place of a name never changes, and each call moves the position forward. So a scan terminates
 // and returns every key that exists throughout the scan, regardless of concurrent writes and of
-// which nodes serve its calls.
+// which nodes serve its calls. Only a key move gives a key another object, and thus another place;
+// the epoch of a cursor (scan_cursor.h) reveals that.
 #ifndef PAXOSSTORE_NET_SERVER_KEY_SCAN_H_
 #define PAXOSSTORE_NET_SERVER_KEY_SCAN_H_
 

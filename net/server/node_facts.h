@@ -2,6 +2,7 @@
 #ifndef PAXOSSTORE_NET_SERVER_NODE_FACTS_H_
 #define PAXOSSTORE_NET_SERVER_NODE_FACTS_H_
 
+#include <atomic>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -31,7 +32,7 @@ struct DeclarationStatus {
   // The nodes for which the change that this node's file requests is waiting.
   std::vector<NodeId> awaited = {};
   DeclaredObjects requested = {};  // the declarations in this node's file
-  uint64_t committed_moves = 0;
+  uint64_t committed_moves = 0;    // how often keys have been moved into declared objects
   friend bool operator==(const DeclarationStatus&, const DeclarationStatus&) = default;
 };
 
@@ -74,6 +75,10 @@ struct NodeFacts {
   // membership has never changed.
   Configuration holders;
   DeclarationStatus declarations;
+  // Whether the cluster may have declared objects (DeclarationUse::reads_record). Unlike
+  // `declarations`, this flag does not lag behind the handshakes. It is null or outlives the
+  // server.
+  const std::atomic<bool>* reads_declarations = nullptr;
 
   // Returns the name of the object of `key`. It is valid while `key` and `declarations` are.
   std::string_view ObjectOf(uint32_t database, std::string_view key) const {

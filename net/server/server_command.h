@@ -115,9 +115,11 @@ OptionalReply ClusterDump(ServerCall& call);
 OptionalReply ClusterRestore(ServerCall& call);
 // Handles CLUSTER MOVEKEYS (key_move_commands.cc).
 OptionalReply ClusterMoveKeys(ServerCall& call);
-// Defers the reply of a command that visits all objects. If keys of database 0 move to another
-// object meanwhile, the command may have missed them, so its reply becomes an error with `outcome`.
-Answer DeferUnlessKeysMove(ServerCall& call, Outcome outcome);
+// Defers the reply of a command that visits the objects of database 0. If a key move is committed
+// meanwhile, the command may have missed keys, so its reply becomes an error with `outcome`. A SCAN
+// that continues passes the epoch of its cursor, and fails if keys have moved since its first call.
+Answer DeferUnlessKeysMove(ServerCall& call, Outcome outcome,
+                           std::optional<uint32_t> scan_epoch = std::nullopt);
 // The handlers of the commands that set up, test and end a connection (connection_commands.cc).
 OptionalReply Ping(ServerCall& call);
 OptionalReply Echo(ServerCall& call);

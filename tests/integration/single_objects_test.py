@@ -4,6 +4,7 @@
 Prefixes and databases that are declared to be one object, on real nodes.
 """
 
+import itertools
 import os
 import re
 import shutil
@@ -175,6 +176,32 @@ class SingleObjectsTest(unittest.TestCase):
             "LRANGE rq:jobs 0 -1; RENAME {rq:t}a rq:a; MGET rq:a {rq:t}b other; PEXPIRETIME rq:; CLUSTER MOVEKEYS COUNT")),
             [names, jobs, "OK", ["1", "2", "3"], 4102444800000, 1])
         self.await_info(nodes, "db0:keys=705,expires=1,avg_ttl=0", 1)
+
+    def test_a_scan_never_misses_keys_that_move(self):
+        def scan(cursor):
+            found = []
+            for call in itertools.count():
+                reply = nodes.try_once(call % 3 + 1, ("SCAN", cursor, "COUNT", 20))[0]
+                if not isinstance(reply, list):
+                    return str(reply)
+                cursor, found = reply[0], found + reply[1]
+                if cursor == "0":
+                    return sorted(found)
+
+        for declared in (DECLARED, "single_objects { databases: 0 }"):
+            nodes = self.cluster("")
+            names = sorted(["", "{}", "{prefix}", "{rq:}a", *(f"{prefix}{i}" for prefix in ("rq:", "k") for i in range(100))])
+            nodes.ask(1, *(("SET", name, "v") for name in names))
+            nodes.await_tokens()
+            self.restart(nodes, declared, 1, 2, 3)
+            self.await_info(nodes, "single_objects_state:refused", 1, 2, 3)
+            cursors = ["0"]
+            while (cursor := nodes.ask(1, ("SCAN", cursors[-1], "COUNT", 20))[0][0]) != "0":
+                cursors.append(cursor)
+            self.ctl("move-keys", f"127.0.0.1:{nodes.node(2).port}")
+            for cursor in reversed(cursors[1:]):
+                self.assertIn("start again with cursor 0", scan(cursor))
+            self.assertEqual(scan("0"), names)
 
     def test_a_named_request_does_not_act_again_at_the_new_object(self):
         nodes = self.cluster("", count=1)

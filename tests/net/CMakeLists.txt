@@ -16,7 +16,7 @@ paxosstore_test(net_transport_test
   LIBRARIES net_asio net_system net_transport core_replica
   LABELS unit)
 paxosstore_test(net_server_test
-  SOURCES commands_document_test.cc count_feed_test.cc relay_test.cc reply_queue_test.cc server_channels_test.cc server_commands_test.cc server_keys_test.cc server_metrics_test.cc server_pipeline_test.cc server_scripts_test.cc
+  SOURCES commands_document_test.cc count_feed_test.cc relay_test.cc reply_queue_test.cc server_channels_test.cc server_commands_test.cc server_key_moves_test.cc server_keys_test.cc server_metrics_test.cc server_pipeline_test.cc server_scripts_test.cc
     batch_channel_test.cc server_budgets_test.cc server_overload_test.cc server_transactions_test.cc server_rights_test.cc server_users_test.cc
   LIBRARIES net_asio net_server net_system paxsim_system
   LABELS unit)

@@ -40,7 +40,8 @@ These differences from Redis concern several commands:
   - The key is an object by itself, and a forwarded or named write to it changes nothing.
   - Some node still runs version 1.0, and any key of the object is written.
 - **Cursors** of `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` are positions in the order of a hash function, below 2^53. They work
-  at every node and never expire. A scan ends, and returns each element that is there all the time exactly once. A number
+  at every node and for any time, but [`paxosctl move-keys`](SINGLE_OBJECTS.md#moving-existing-keys) ends the open `SCAN`s of database 0
+  with an error. A scan ends, and returns each element that is there all the time exactly once. A number
   outside the command's range of cursors gets `ERR invalid cursor`.
 - **Each call of `SCAN` reads all keys of a `{tag}`** that has more than 1,000. To limit that work, its pages grow beyond `COUNT`:
   from some 3,000 keys on, up to a sixteenth of them or 32 MiB. `HSCAN` does the same with a hash of version 1.0,

@@ -6,6 +6,7 @@
 #include <spdlog/logger.h>
 #include <spdlog/sinks/ostream_sink.h>
 
+#include <atomic>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
@@ -192,6 +193,7 @@ class ServerTest : public testing::Test {
     for (uint16_t i = 1; i <= placement_.nodes().size(); ++i)
       facts.all.push_back({NodeId(i), "h" + std::to_string(i), i});
     facts.version = "0";
+    facts.reads_declarations = &reads_declarations_;
     auto log = std::make_shared<spdlog::logger>(
         "test", std::make_shared<spdlog::sinks::ostream_sink_st>(lines_));
     server_ =
@@ -225,6 +227,7 @@ class ServerTest : public testing::Test {
   MemoryBackend backend_;
   std::ostringstream lines_;
   Placement placement_{{NodeId(1), NodeId(2), NodeId(3)}, 1};
+  std::atomic<bool> reads_declarations_ = false;
   std::unique_ptr<Server> server_;
 };
 
