@@ -21,6 +21,8 @@ constexpr auto kPartsOfRangeMax = THRESHOLD(kRangeParts, uint32_t{16});
 // for it.
 constexpr auto kItemsPerQuery = THRESHOLD(kRangeQueryItems, size_t{256});
 constexpr auto kLooksPerQuery = THRESHOLD(kRangeQueryLooks, size_t{2048});
+// Examining this many local records costs about as much as exchanging one version or entry.
+constexpr size_t kExaminedPerItem = 16;
 
 bool IsWithinOneSlot(Places places) {
   return places.begin / kPlacesOfSlot == (places.end - 1) / kPlacesOfSlot;
@@ -87,7 +89,7 @@ RangeQuery RangeCopy::MakeQuery(uint32_t limit) {
   query.round = round_;
   query.limit = limit;
   query.confirms = purpose_ == Purpose::kConfirm;
-  size_t looks = 0;
+  size_t looks = examined_ = 0;
   const auto has_room = [&] {
     return query.ranges.size() < std::min(open_.size(), width_) && looks < kLooksPerQuery &&
            query.ranges.size() + query.versions.size() < kItemsPerQuery;
@@ -104,6 +106,7 @@ RangeQuery RangeCopy::MakeQuery(uint32_t limit) {
       continue;
     }
     looks += unsettled;
+    examined_ += unsettled;
     query.ranges.push_back({places, lists ? std::nullopt : std::optional(own.fingerprint)});
     AddVersions(query);
   }
@@ -175,8 +178,8 @@ void RangeCopy::Receive(const RangeReply& reply) {
   Progress progress;
   progress.forced = reply.forced;
   progress.copied = written.copied;
-  progress.items =
-      static_cast<uint32_t>(query->ranges.size() + query->versions.size() + reply.entries.size());
+  progress.items = static_cast<uint32_t>(query->ranges.size() + query->versions.size() +
+                                         reply.entries.size() + examined_ / kExaminedPerItem);
   Complete(std::move(progress));
 }
 

@@ -45,7 +45,8 @@ class RangeCopy {
     std::vector<std::string> exceptions;
     // The number of objects whose entries were written to the log.
     uint32_t copied = 0;
-    // The number of fingerprints, versions and entries that were exchanged.
+    // The number of fingerprints, versions and entries that were exchanged, plus an equivalent of
+    // the unsettled records that this replica has examined for the query.
     uint32_t items = 0;
   };
   using ProgressFn = absl::AnyInvocable<void(Progress) &&>;
@@ -111,6 +112,8 @@ class RangeCopy {
   uint64_t round_ = 0;
   Duration timeout_;
   TimerId timer_;
+  // The number of this replica's unsettled records that were examined for the query.
+  size_t examined_ = 0;
   ProgressFn then_;
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };

@@ -64,8 +64,14 @@ class PageBuilder {
   void Cover(uint32_t index) {
     const auto& [places, fingerprint] = query_.ranges[index];
     reply_.end = places.end;
-    if (fingerprint.has_value() && !store_.SummaryOfRange(places).Matches({*fingerprint}))
-      return reply_.differing.push_back(index);
+    if (fingerprint.has_value()) {
+      const RangeSummary own = store_.SummaryOfRange(places);
+      // A donor without any record in whole slots has nothing to offer there. The asker would list
+      // all its objects in vain, and would not get to its other neighbours meanwhile.
+      const bool are_slots = places.begin % kPlacesOfSlot == 0 && places.end % kPlacesOfSlot == 0;
+      if (!query_.confirms && are_slots && own.objects == 0) return;
+      if (!own.Matches({*fingerprint})) return reply_.differing.push_back(index);
+    }
     const bool is_equal = fingerprint.has_value();
     std::optional<uint32_t> previous;
     const auto visit = [&](const Summary& stored) {

@@ -86,8 +86,8 @@ void RangePoll::Record(ReplicaIndex index, RangeCopy::Progress progress) {
   donor.end = progress.done.ranges().back().last + 1;
   const bool is_full =
       CROSSES(kConfirmedObjects, donor.copied + donor.exceptions.size() >= ObjectsMax());
-  // If the first donor is far behind, it sends nothing, but comparing with it is expensive. The
-  // range then ends early, and the next one begins with another donor.
+  // A comparison may be expensive although the donor sends nothing, and it is wasted if another
+  // donor shortens the range. So the range ends early, and the next one begins with another donor.
   const bool is_expensive = index == first_ && donor.items >= kPolledObjectsMax.usual();
   if (is_full || is_expensive || !core_->seam.store->HasRoom())
     slots_.last = std::min(slots_.last, donor.end - 1);
@@ -114,7 +114,12 @@ bool RangePoll::EndIfEnough() {
   // Single objects may be recoverable although the range is not: a replica of an older version does
   // not list its objects while it lacks some, and the operator may force the recovery.
   const ReplicaSet listed = reported & where(&Donor::lists_all);
-  if (!are_all_others(reported | where(&Donor::is_late)) || !group_.IsQuorum(listed)) return false;
+  // A donor that is only slow is awaited, because each single object would have to wait for it too.
+  const ReplicaSet given_up = group_.Where([this](ReplicaIndex i) {
+    return donors_[i].is_late &&
+           !(has_fingerprints_ && members_->health.ReceivesFrom(group_.nodes[i]));
+  });
+  if (!are_all_others(reported | given_up) || !group_.IsQuorum(listed)) return false;
   SOMETIMES(kRangeOnlyListed);
   End(listed, /*is_confirmed=*/false);
   return true;

@@ -43,7 +43,10 @@ void Inventory::Continue() {
 bool Inventory::FetchesAll() const {
   return !members_->generations->knows_all &&
          std::ranges::all_of(members_->groups.all(), [this](const Group* group) {
-           return group->IsQuorum(members_->health.Voters(*group));
+           return group->IsQuorum(members_->health.Voters(*group)) &&
+                  std::ranges::all_of(group->Nodes(), [this](NodeId node) {
+                    return node == core_->seam.self || members_->health.ReceivesFrom(node);
+                  });
          });
 }
 

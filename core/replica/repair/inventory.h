@@ -26,8 +26,8 @@ class Inventory final : private RangeConfirmation::Handler {
   // Starts the inventory if one is due, and resumes the recoveries of single objects that have
   // paused. Call it periodically.
   void Continue();
-  // Returns true if this replica has lost its disk, and enough other replicas are up to restore all
-  // its objects.
+  // Returns true if this replica has lost its disk, and can restore all its objects: all other
+  // replicas are up, and a quorum of them can vote.
   bool FetchesAll() const;
   // Lists the objects that this replica holds: all that may have keys if `query.with_keys` is set
   // (a client's KEYS or SCAN), and otherwise those that it shares with `from`.

@@ -156,6 +156,7 @@ RC_GTEST_PROP(RangeConfirmation, EachObjectIsAnExceptionOrMeetsTheRuleForSingleO
     for (uint32_t i = 1; i < nodes; ++i) cluster.replicas[i].Store(name, SomeStateOfDonor(usual));
   }
 
+  self.Run(Seconds(10));  // A donor that does not answer then counts as unreachable.
   cluster.Run(rule);
   RC_ASSERT(cluster.has_ended == self.group().IsQuorum(witnesses));
   if (!cluster.has_ended) return;
@@ -173,6 +174,15 @@ RC_GTEST_PROP(RangeConfirmation, EachObjectIsAnExceptionOrMeetsTheRuleForSingleO
     RC_LOG() << name << " is confirmed\n";
     RC_ASSERT(cluster.SomeRepliesMeetRule(rule, name));
   }
+}
+
+TEST(RangeConfirmation, WaitsForASlowDonorInsteadOfMakingAllObjectsExceptions) {
+  ConfirmingCluster cluster(5);
+  for (PolledReplica& one : cluster.replicas) one.Store("a", SettledAt(1));
+  cluster.down[4] = true;
+  cluster.Run(ConfirmationRule::kLostVotes);
+  EXPECT_FALSE(cluster.has_ended);
+  EXPECT_TRUE(cluster.exceptions.empty());
 }
 
 TEST(RangeConfirmation, SettledObjectsAreCopiedOnceAndNeverLoaded) {

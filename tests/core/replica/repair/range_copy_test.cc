@@ -97,6 +97,23 @@ TEST_F(RangeCopyTest, CostsWhatDiffers) {
   EXPECT_TRUE(AreEqual());
 }
 
+TEST_F(RangeCopyTest, DoesNotListItsObjectsForAnEmptyDonor) {
+  asker_.PutKeys(10'000, 1);
+  EXPECT_EQ(Copy(kCatchUp).items, 1u);
+}
+
+TEST_F(RangeCopyTest, CountsTheUnsettledRecordsThatAConfirmationExamines) {
+  EntryRecord promise;
+  promise.entry = EntryId(2);
+  promise.promised = {1, n2};
+  for (PagingReplica* replica : {&asker_, &donor_}) replica->PutKeys(1000, 1);
+  for (int i = 0; i < 1000; ++i) {
+    promise.object = "key" + std::to_string(i);
+    asker_.store().Write(promise, Done());
+  }
+  EXPECT_GT(Copy(kConfirm).items, 1000u / 16);
+}
+
 TEST_F(RangeCopyTest, FillsAnEmptyReplicaInPagesWithoutLoadingAnObject) {
   donor_.PutKeys(1000, 3);
   const Totals totals = Copy(kConfirm);

@@ -134,6 +134,23 @@ TEST(Repair, AnEmptyNodeIsFilledWithoutAMessageForEachObject) {
   }
 }
 
+TEST(Repair, AnEmptyNodeIsFilledQuicklyWhileAnotherOfFiveIsDown) {
+  constexpr uint64_t kKeys = 1000;
+  WorldOptions options = Cluster::Options(5, /*repair=*/true);
+  options.shard->anti_entropy_objects = 8;
+  options.shard->inventory_rate = 1000;
+  Cluster cluster(options, 1);
+  for (uint64_t i = 0; i < kKeys; ++i)
+    ASSERT_EQ(cluster.Ask(n1, "SET s" + std::to_string(i) + " v"), "OK");
+  ReplicaHost& host = cluster.host(n3, ShardId());
+  cluster.Crash(n5);
+  cluster.Crash(n3);
+  host.WipeDisk();
+  cluster.Start(n3);
+  EXPECT_TRUE(cluster.RunUntil([&] { return host.holds() && host.shard()->live_keys() == kKeys; },
+                               Seconds(20)));
+}
+
 TEST(Repair, EndsWhileAKeyIsWrittenWithoutABreak) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
     Cluster cluster(3, seed, /*repair=*/true);
