@@ -188,7 +188,8 @@ void Collector::Step() {
   });
   for (size_t seen = 0; seen < kCollectedAtOnce && proposing_.size() < kSkipsUnderWayMax &&
                         !by_due_.empty() && by_due_.begin()->first <= now && !core_->failed;) {
-    seen += Visit(by_due_.extract(by_due_.begin()).value().second);
+    const uint32_t slot = by_due_.extract(by_due_.begin()).value().second;
+    seen += LeavesToPreferred(slot) ? 1 : Visit(slot);
   }
   Instant next = flushed_.empty() ? find_at_ : now;
   if (!by_due_.empty()) next = std::min(next, by_due_.begin()->first);
@@ -224,9 +225,28 @@ void Collector::DropOrphans() {
   }
 }
 
+bool Collector::IsPreferredIn(uint32_t slot) const {
+  return members_->Preferred(DefaultObjectOf(slot)) == core_->seam.self;
+}
+
 Duration Collector::LifetimeIn(uint32_t slot) const {
-  const bool preferred = members_->Preferred(DefaultObjectOf(slot)) == core_->seam.self;
-  return core_->options.tombstone_lifetime * (preferred ? 1 : 2);
+  return core_->options.tombstone_lifetime * (IsPreferredIn(slot) ? 1 : 2);
+}
+
+// After a mass deletion, all replicas fall behind with their own slots. Taking over those of the
+// others would then only repeat their work. Returns true if the due `slot` was postponed for that.
+bool Collector::LeavesToPreferred(uint32_t slot) {
+  const Plan& plan = plans_.at(slot);
+  const Instant now = core_->Now();
+  const Duration lifetime = core_->options.tombstone_lifetime;
+  if (IsPreferredIn(slot)) {
+    if (plan.due != Instant() && now - plan.due > lifetime / 2 + kCollectEvery)
+      behind_until_ = now + lifetime * 2;
+    return false;
+  }
+  if (now >= behind_until_ || plan.summary.has_value()) return false;
+  Schedule(slot, lifetime);
+  return true;
 }
 
 // The other replicas first examine a slot when the preferred one has normally emptied it.

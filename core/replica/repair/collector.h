@@ -105,6 +105,8 @@ class Collector final : public ObjectListener {
   void StepIn(Duration delay);
   void FindSlots();
   void DropOrphans();
+  bool IsPreferredIn(uint32_t slot) const;
+  bool LeavesToPreferred(uint32_t slot);
   Duration LifetimeIn(uint32_t slot) const;
   Duration FirstWaitIn(uint32_t slot) const;
   void Schedule(uint32_t slot, Duration delay);
@@ -144,6 +146,8 @@ class Collector final : public ObjectListener {
   uint64_t drops_flushed_ = 0;
   // The number of keys that the shard had when it last looked for new tombstones.
   uint64_t keys_seen_ = 0;
+  // Until this time, the collector counts as behind with the slots in which it goes first.
+  Instant behind_until_;
   Instant find_at_, remove_at_, step_at_;
   TimerId timer_;
   Sweep sweep_;

@@ -100,6 +100,27 @@ TEST(Tombstones, OfOneSlotShareTheirMessages) {
   EXPECT_LT(cluster.stats().messages_sent - before.messages_sent, kKeys);
 }
 
+TEST(Tombstones, OfAMassDeletionAreLeftToEachPreferredReplica) {
+  constexpr uint64_t kKeys = 6000, kUsedSlots = 60;
+  WorldOptions options = Cluster::Options(3, /*repair=*/false);
+  options.shard->tombstone_lifetime = Milliseconds(20);
+  Cluster cluster(options, 1);
+  cluster.RunFor(Milliseconds(200));
+  std::vector<std::string> keys;
+  for (int number = 0; keys.size() < kKeys; ++number) {
+    std::string name = "n" + std::to_string(number);
+    if (SlotOfObject(name) < kUsedSlots) keys.push_back(std::move(name));
+  }
+  for (const std::string& key : keys) cluster.Begin(n1, "SET " + key + " v");
+  cluster.RunFor(Milliseconds(500));
+  const uint64_t before = cluster.stats().entries_proposed;
+  for (const std::string& key : keys) cluster.Begin(n1, "DEL " + key);
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.stats().tombstones_removed == 3 * kKeys; },
+                               Seconds(5)));
+  // Each key needs one entry for its deletion and one for its skip value.
+  EXPECT_LT(cluster.stats().entries_proposed - before, 2 * kKeys + kKeys / 10);
+}
+
 TEST(ExpiryBacklog, IsLeftToEachPreferredReplicaUntilItStops) {
   constexpr uint64_t kKeys = 1500;
   WorldOptions options = Cluster::Options(3, /*repair=*/false);
