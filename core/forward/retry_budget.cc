@@ -80,9 +80,12 @@ bool RetryBudget::MayRetry(const ForwardedRequest& forwarded, Instant now) const
       request_timeout_ * 7 / 15 - std::min(kForwarderDetection.timeout_max, request_timeout_ / 4);
   if (now - forwarded.begun >= wait_max) return true;
   const Duration waited = now - forwarded.asked_at;
+  const Record& asked = RecordOf(forwarded.asked, forwarded);
+  // A queue at any replica extends the request's time. But an attempt that takes much longer than
+  // the others at its own replica is not waiting in a queue, and was probably lost.
+  if (waited >= std::max(wait_max, asked.request_time.estimate() * 8)) return true;
   const Duration fastest = FastestTime(forwarded, now);
   if (fastest > kSlowRequestTime && waited < fastest * 2) return false;
-  const Record& asked = RecordOf(forwarded.asked, forwarded);
   const uint64_t others = repeated_.size() - repeated_.count(forwarded.query.request.forward_id);
   if (asked.served_at > now - std::max(waited / 2, asked.request_time.estimate() * 2))
     return others + debt_ / kServedPerRetry < kRetriesAtOnce;

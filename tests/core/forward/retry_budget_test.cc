@@ -61,6 +61,14 @@ TEST_F(RetryBudgetTest, NeedlessRetriesUseUpTheBudget) {
   EXPECT_TRUE(RetriesAfter(Milliseconds(20))) << "the replica has stopped serving";
 }
 
+TEST_F(RetryBudgetTest, AnExtendedRequestDoesNotKeepWaitingForAFastReplica) {
+  Serve(kAsked, 2, Milliseconds(20));
+  for (int i = 0; i < 6; ++i) EXPECT_TRUE(RetriesAfter(Milliseconds(30)));
+  ForwardedRequest lost = SentAgo(Milliseconds(1300));
+  ASSERT_TRUE(lost.Extend(now_, Seconds(3)));
+  EXPECT_TRUE(budget_.TakeRetry(lost, now_));
+}
+
 TEST_F(RetryBudgetTest, AllRequestsLeaveASilentReplicaOnceARetryHasSucceeded) {
   ForwardedRequest first = SentAgo(Milliseconds(20));
   EXPECT_TRUE(budget_.TakeRetry(first, now_));
