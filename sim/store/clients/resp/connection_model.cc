@@ -792,11 +792,14 @@ void ConnectionModel::RunSubscription(const Request& request) {
 void ConnectionModel::RunPublish(const Request& request) {
   const std::string& channel = request.words[1];
   int64_t least = 0, most = 0;
-  for (ConnectionModel* const other : Neighbours()) {
+  for (ConnectionModel* const other : state_->connections) {
     for (const auto& [kind, name] : other->session_.subscriptions) {
-      if ((kind == "s") != request.Is("spublish") ||
+      if (other->must_close_ || (kind == "s") != request.Is("spublish") ||
           (kind == "p" ? !FitsPattern(channel, name) : channel != name))
         continue;
+      // Each channel is used at one node. Only a retry of a refused request publishes to it at
+      // another node, and that message may arrive at any later time.
+      if (other->node_ != node_) throw Undecided{"a retry has published at another node"};
       Words message = {kind + "message", channel, request.words[2]};
       if (kind == "p") message.insert(message.begin() + 1, name);
       other->due_messages_.insert(
