@@ -41,6 +41,20 @@ bool ServesClient(const Message& message) {
          std::holds_alternative<ReadBundle>(message.body);
 }
 
+// Returns false if `message` has a value that `writer` could not write (LogWriter::PrepareFor).
+bool PrepareForValues(LogWriter& writer, const Message& message) {
+  const auto prepare = [&](const auto& part) {
+    return !part.has_value() || writer.PrepareFor(*ObjectOf(message), part->value);
+  };
+  if (const auto* m = std::get_if<PaxosMessage>(&message.body))
+    return writer.PrepareFor(m->object, m->state.value) && prepare(m->accept_request) &&
+           prepare(m->chosen);
+  if (const auto* m = std::get_if<ReadReply>(&message.body))
+    return writer.PrepareFor(m->object, m->pending.value) && prepare(m->newer);
+  const auto* const elements = std::get_if<ElementsReply>(&message.body);
+  return elements == nullptr || prepare(elements->newer);
+}
+
 }  // namespace
 
 // Owns the parts of the shard, dispatches incoming messages to them, and routes events between
@@ -453,7 +467,8 @@ void Shard::Impl::ReceiveFrame(NodeId from, const Frame& frame) {
   if (core.backlog.IsFull() && (object == nullptr || !IsProposing(*object)) &&
       core.backlog.Ignores(message))
     return;
-  if (rejoining_.ComesBeforeBootstrap(message)) return;
+  if (rejoining_.ComesBeforeBootstrap(message) || !PrepareForValues(objects.writer, message))
+    return;
   objects.inheritance.Exclude(message.excluded);
   if (core.failed) return;
   if (ServesClient(message)) core.repair.NoteClient();

@@ -277,12 +277,14 @@ void Reconfiguration::Adopt(const Configuration& newer) {
   const Member* const own = newer.Find(self);
   const bool concerns_it = own != nullptr || is_member() || adopting();
   if (newer.id <= generations.configuration.id || !concerns_it) return;
-  // The number that identifies this empty disk must not be used to join again.
-  blank_ = Generations::kBlankWithoutNumber;
   if (EntryStore& store = *core_->seam.store; store.data_format() < newer.data_format) {
     absl::Status raised = store.RaiseDataFormat(newer.data_format);
+    // With a full disk, the configuration is adopted when a peer sends it again.
+    if (absl::IsResourceExhausted(raised)) return;
     if (!raised.ok()) return core_->Fail(std::move(raised));
   }
+  // The number that identifies this empty disk must not be used to join again.
+  blank_ = Generations::kBlankWithoutNumber;
   const bool waits_with_empty_disk = own != nullptr && !is_member() && generations.blank != 0;
   // A member is added with its first generation. A later one means that its disk was replaced.
   const auto is_first = [](Generation generation) {

@@ -30,24 +30,31 @@ void ObserveWrite(ShardObserver& observer, std::string_view object, const Object
 
 }  // namespace
 
-bool LogWriter::ClaimFormatOf(const EntryRecord& record) {
+absl::Status LogWriter::ClaimFormatOf(std::string_view object, const ValuePtr& value) {
   EntryStore& store = *core_->seam.store;
-  uint32_t format = record.value == nullptr ? 0 : model::DataFormatOf(record.value->payload);
-  if (record.value != nullptr)
-    format = std::max(format, RequestWindow::DataFormatOf(record.value->window));
-
-  if (IsDefaultObject(record.object) || (record.value != nullptr && record.value->skips()))
+  uint32_t format = 0;
+  if (value != nullptr)
+    format =
+        std::max(model::DataFormatOf(value->payload), RequestWindow::DataFormatOf(value->window));
+  if (IsDefaultObject(object) || (value != nullptr && value->skips()))
     format = std::max(format, kDataFormatOfDefaultObjects);
-  if (format <= store.data_format()) return true;
-  DECISION(record.object, "raises the data format from {} to {}", store.data_format(), format);
-  absl::Status raised = store.RaiseDataFormat(format);
-  if (!raised.ok()) core_->Fail(std::move(raised));
-  return !core_->failed;
+  if (format <= store.data_format()) return absl::OkStatus();
+  DECISION(object, "raises the data format from {} to {}", store.data_format(), format);
+  return store.RaiseDataFormat(format);
+}
+
+bool LogWriter::PrepareFor(std::string_view object, const ValuePtr& value) {
+  absl::Status claimed = ClaimFormatOf(object, value);
+  if (claimed.ok()) return true;
+  DECISION(object, "ignores a value in a newer data format: {}", claimed);
+  if (!absl::IsResourceExhausted(claimed)) core_->Fail(std::move(claimed));
+  return false;
 }
 
 void LogWriter::Write(Object& object, Effects::Write& write) {
   write.record.object = object.name;
-  if (!ClaimFormatOf(write.record)) return;
+  if (absl::Status claimed = ClaimFormatOf(object.name, write.record.value); !claimed.ok())
+    return core_->Fail(std::move(claimed));
   objects_->inheritance.BeforeWrite(object);
   write.record.handle = &object.host.in_store;
   if (write.record.kind == EntryRecord::Kind::kChosen) {

@@ -39,11 +39,14 @@ class LogWriter {
   }
   // Returns the number of keys in `slots`, including changes that are known only in memory.
   uint64_t CountKeys(Slots slots) const;
-  // Raises the data format if `record` needs that: a peer's value may be newer than anything on
-  // this disk. Returns false if the shard has failed.
-  bool ClaimFormatOf(const EntryRecord& record);
+  // Raises the data format if a peer's `value` of `object`, which may be null, needs that. Returns
+  // false if the disk is too full for it, or if the shard has failed. The caller must then ignore
+  // the value, as if its message had been lost.
+  [[nodiscard]] bool PrepareFor(std::string_view object, const ValuePtr& value);
 
  private:
+  absl::Status ClaimFormatOf(std::string_view object, const ValuePtr& value);
+
   ShardCore* core_;
   Objects* objects_;
   // For each slot, how many more keys the chosen values in memory have than the store has counted.

@@ -40,7 +40,7 @@ PageWriter::Written PageWriter::Write(const std::vector<RangeReply::Entry>& entr
     if (core_->failed) return written;
     if (entry.entry <= VersionOf(row.stored)) continue;
     const ValuePtr value = DecodeValue(entry.value).value_or(nullptr);
-    if (value == nullptr) {
+    if (value == nullptr || !objects_->writer.PrepareFor(entry.object, value)) {
       written.lacking.push_back(entry.object);
     } else if (WriteDirectly(row, entry, value)) {
       bytes += core_->backlog.OnWrite(record_);
@@ -96,7 +96,6 @@ bool PageWriter::WriteDirectly(const Row& row, const RangeReply::Entry& entry,
   record_.value = value;
   record_.recovering = is_known ? row.stored.recovering : !store.generations().knows_all;
   record_.handle = row.handle;
-  if (!objects_->writer.ClaimFormatOf(record_)) return true;
   SOMETIMES(kPageEntryWritten);
   DECISION(row.name, "learns from a page that entry {} is value {} (recovering: {})", entry.entry,
            value, record_.recovering);
