@@ -16,10 +16,12 @@ SegmentScan ScanSegment(std::string_view bytes, LogMark mark, SegmentNumber segm
     return header;
   };
   // Returns the first offset of a header at or after `offset`; the end of the file if there is
-  // none.
+  // none. A header shows that all earlier groups were durable, even if its own group is cut short.
   const auto next_header = [&](uint64_t offset) {
     offset = AlignGroup(offset);
-    while (offset < bytes.size() && !header_at(offset).has_value()) offset += kGroupAlignment;
+    while (offset < bytes.size() &&
+           !DecodeGroupHeader(bytes.substr(offset), mark, {segment, offset}).has_value())
+      offset += kGroupAlignment;
     return offset;
   };
   // The bytes from `begin` to `end` are meant to be a group's header and its records.

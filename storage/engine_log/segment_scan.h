@@ -29,7 +29,7 @@ struct SegmentScan {
   uint64_t end = kFirstGroup;        // end of the last sound group
   uint64_t last_group = 0;           // offset of the last sound group; 0: none
   uint64_t taken_end = kFirstGroup;  // end of the last group of which any record counts
-  bool damaged = false;              // a sound group follows unsound bytes
+  bool damaged = false;              // a group header follows unsound bytes
 };
 
 // `bytes` is the file from its beginning.

@@ -44,6 +44,10 @@ class Image {
     bytes_[last_] = 'x';
     return *this;
   }
+  Image& CutLastByte() {
+    bytes_.pop_back();
+    return *this;
+  }
   std::string Taken() {
     Letters letters;
     scan = ScanSegment(bytes_, kScanMark, kSegment, letters);
@@ -76,6 +80,12 @@ TEST(SegmentScan, OfDamageBeforeASoundGroupEachSoundRecordCounts) {
   EXPECT_EQ(image.Group("a.c").Group("de").Taken(), "(ac)(de)");
   EXPECT_TRUE(image.scan.damaged);
   EXPECT_EQ(Image().Group("a").LoseLastHeader().Group("de").Taken(), "(a)(de)");
+}
+
+TEST(SegmentScan, TheHeaderOfATruncatedGroupShowsThatTheGroupBeforeItWasDurable) {
+  Image image;
+  EXPECT_EQ(image.Group("a").LoseLastHeader().Group("de").CutLastByte().Taken(), "(a)");
+  EXPECT_TRUE(image.scan.damaged);
 }
 
 // A merge copies what counts, so it has to read that far.
