@@ -61,7 +61,8 @@ class ShardMove {
   // Advances the move. Returns OK if it is complete, or Unavailable with what it is waiting for.
   absl::Status Step() {
     const uint64_t left = DistanceOf(now());
-    if (left > seen_) return absl::AbortedError("another membership change is in progress");
+    if (left > seen_ || HasUnplannedHolder())
+      return absl::AbortedError("another membership change is in progress");
     if (left < seen_) {
       before_ = std::exchange(seen_, left);
     }
@@ -95,6 +96,15 @@ class ShardMove {
 
  private:
   const ShardView& now() const { return survey_->shards()[shard_]; }
+  // Returns true if slots have been given to a node that the target layout does not know.
+  bool HasUnplannedHolder() const {
+    for (const SlotGroup& group : now().configuration.AllGroups()) {
+      for (const NodeId node : group.nodes) {
+        if (!target_->zones.contains(node)) return true;
+      }
+    }
+    return false;
+  }
   bool Stays(NodeId node) const {
     return std::ranges::any_of(target_->parts,
                                [&](const Layout::Part& part) { return part.nodes.contains(node); });
