@@ -10,7 +10,8 @@ constexpr Ballot kBallotOfNode2{1, n2};
 storage::StoreOptions StoreOptionsOf(const LoneOptions& options, uint32_t* data_format) {
   storage::StoreOptions store = storage::SmallOptions();
   store.format_to_write = [data_format] { return *data_format; };
-  store.raise_format = [data_format](uint32_t format) {
+  store.raise_format = [data_format, fails = options.cannot_raise_format](uint32_t format) {
+    if (fails) return absl::ResourceExhaustedError("no space left on device");
     *data_format = format;
     return absl::OkStatus();
   };

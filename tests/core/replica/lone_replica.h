@@ -83,6 +83,8 @@ struct LoneOptions {
   // The disk was empty at the start: it may be new, or may replace a lost one.
   bool empty_disk = false;
   uint32_t nodes = 3;
+  // The disk has no room for the file that records a higher data format.
+  bool cannot_raise_format = false;
 };
 
 // What the replica runs on.

@@ -58,6 +58,17 @@ TEST(Objects, AValueInANewerDataFormatRaisesThatOfTheFolderFirst) {
   EXPECT_EQ(replica.data_format, model::kDataFormatOfScriptTime);
 }
 
+TEST(Objects, AFullDiskIgnoresAValueInANewerDataFormatAndKeepsRunning) {
+  LoneReplica replica({.shard = {}, .cannot_raise_format = true});
+  replica.data_format = model::kDataFormatOfScriptTime - 1;
+  model::WholeState state;
+  Evaluate(std::get<model::Command>(model::ParseCommand({"SET", "l", "a"})), state);
+  state.head.script_time_us = 1;
+  EXPECT_FALSE(replica.objects.writer.PrepareFor("l", storage::MakeValue(1, Encode(state.head))));
+  EXPECT_TRUE(replica.objects.writer.PrepareFor("k", storage::MakeValue(1, "v")));
+  EXPECT_FALSE(replica.core.failed);
+}
+
 TEST(Objects, ALargeValueIsNotSentAgainWhileItIsUnderWay) {
   LoneReplica replica;
   std::string name = "k";
